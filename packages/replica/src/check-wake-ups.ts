@@ -8,17 +8,20 @@ import type { Replica } from './replica.ts';
  */
 export function checkWakeUps(replica: Replica): void {
   invariant(replica instanceof MemberRuntime, 'only a replica from createReplica has a control plane');
-  const { control } = replica;
-  const { member } = control.parts;
+  const { control, member, catchUp, membership } = replica.parts;
+  const { joining, leadership } = membership;
   control.onSkipped = (phase, now) => {
-    const { needsDrain, state, caughtUp, joining, cutOffAtMs, counters } = member;
+    const { needsDrain, state, counters } = member;
     const { framesOut } = counters;
     const { deadlineMs } = control;
+    const { isDone } = catchUp;
+    const { isActive } = joining;
+    const { cutOffAtMs } = leadership.cutLink;
     member.needsDrain = false;
     phase(now);
     const hasActed = member.needsDrain || member.isControlDue || counters.framesOut !== framesOut;
-    const isSame = member.state === state && member.caughtUp === caughtUp && member.joining === joining;
-    const hasSameTimes = member.cutOffAtMs === cutOffAtMs && control.deadlineMs === deadlineMs;
+    const isSame = member.state === state && catchUp.isDone === isDone && joining.isActive === isActive;
+    const hasSameTimes = leadership.cutLink.cutOffAtMs === cutOffAtMs && control.deadlineMs === deadlineMs;
     invariant(!hasActed && isSame && hasSameTimes, 'a component that has work must have been woken');
     member.needsDrain = needsDrain;
   };

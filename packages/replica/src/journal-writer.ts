@@ -1,5 +1,6 @@
 import { at, invariant, payloadBytes } from '@quorate/interface';
 import type { Index, JournalBatch, Recovered, SnapshotMeta, WriteNumber } from '@quorate/interface';
+import type { Uses } from './components.ts';
 import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import type { Member } from './member.ts';
 import type { Era } from './eras/era.ts';
@@ -19,12 +20,14 @@ const commitDelayMs = 200;
 export class JournalWriter<M> {
   /** The core's latest durable write, in the core's numbering. */
   durable: WriteNumber = 0;
+  /** The size of the entries that the journal has been given, but has not made durable yet. */
+  unwrittenBytes = 0;
   /** The time at which the commit index is written, or Infinity. */
-  deadlineMs: number = Number.POSITIVE_INFINITY;
+  private deadlineMs = Number.POSITIVE_INFINITY;
   /** The era of the latest batch. It is ahead of the member's while the first batch of an era is written. */
-  era: Era | undefined;
+  private era: Era | undefined;
   private readonly member: Member<M>;
-  private readonly tracker: IncarnationTracker<M>;
+  private readonly tracker: Uses<IncarnationTracker<M>, 'attachProgress' | 'finalBatch'>;
   private coreWrites = 0;
   /** The size of the entries in each of the core's writes in flight, oldest first. */
   private readonly sizes: number[] = [];
@@ -38,7 +41,7 @@ export class JournalWriter<M> {
   private stored: Index = 0;
   private configIndex: Index = 0;
 
-  constructor(member: Member<M>, tracker: IncarnationTracker<M>) {
+  constructor(member: Member<M>, tracker: Uses<IncarnationTracker<M>, 'attachProgress' | 'finalBatch'>) {
     this.member = member;
     this.tracker = tracker;
   }
@@ -50,13 +53,32 @@ export class JournalWriter<M> {
     this.stored = commit;
   }
 
+  /** Makes the following batches belong to a later era. */
+  enter(era: Era): void {
+    invariant(era.number > (this.era?.number ?? 0), 'a journal never returns to an earlier era');
+    this.era = era;
+  }
+
+  /** True if too much waits for the disk to accept commands. The core's limit misses the entries that the followers have committed. */
+  get isBehind(): boolean {
+    return this.unwrittenBytes > this.member.options.limits.core.uncommittedBytes;
+  }
+
+  get isWriting(): boolean {
+    return this.durable < this.coreWrites || this.inFlight.length > 0;
+  }
+
+  nextDeadlineMs(): number {
+    return this.deadlineMs;
+  }
+
   /** Appends a batch of the core without flushing it, and returns its number in the core's numbering. */
   append(batch: JournalBatch): WriteNumber {
     this.coreWrites += 1;
     let bytes = 0;
     for (const entries of batch.entries) bytes += payloadBytes(entries);
     this.sizes.push(bytes);
-    this.member.unwrittenBytes += bytes;
+    this.unwrittenBytes += bytes;
     this.write(batch.commit < this.stored ? { ...batch, commit: this.stored } : batch);
     return this.coreWrites;
   }
@@ -87,14 +109,13 @@ export class JournalWriter<M> {
 
   /** Takes the journal's report of a durable write. */
   noteDurable(write: WriteNumber): void {
-    this.member.diskStall.reset();
     const { inFlight } = this;
     while (inFlight.length > 0 && at(inFlight, 0).write <= write) {
       const done = inFlight.shift()?.done;
       if (done !== undefined) this.member.post(done);
     }
     this.durable = write - this.otherWrites + inFlight.length;
-    while (this.sizes.length > Math.max(this.coreWrites - this.durable, 0)) this.member.unwrittenBytes -= this.sizes.shift() ?? 0;
+    while (this.sizes.length > Math.max(this.coreWrites - this.durable, 0)) this.unwrittenBytes -= this.sizes.shift() ?? 0;
   }
 
   /** Stores the commit of this configuration without delay, because after a restart it decides whose votes are needed. */
@@ -102,13 +123,8 @@ export class JournalWriter<M> {
     this.configIndex = index;
   }
 
-  /** Stores `applied` as the commit index if that is due. Watches the writes in flight. Called once per turn. */
-  proceed(now: number, applied: Index): void {
-    this.storeCommit(now, applied);
-    this.member.diskStall.proceed(now, this.durable < this.coreWrites || this.inFlight.length > 0);
-  }
-
-  private storeCommit(now: number, applied: Index): void {
+  /** Stores `applied` as the commit index if that is due. Called once per turn. */
+  storeCommit(now: number, applied: Index): void {
     if (applied <= this.stored || this.inFlight.length > 0) return;
     if (this.configIndex <= this.stored || this.configIndex > applied) {
       // A member that waits for a slow sync is not idle.
@@ -134,7 +150,7 @@ export class JournalWriter<M> {
     if ((batch.hardState ?? batch.snapshotMark ?? batch.compactBelow) === undefined) return batch;
     const compactBelow = Math.min(Math.max(batch.compactBelow ?? 0, era.base + 1), this.marked + 1);
     // The core may be of a later format than the seal has asked for.
-    const formatVersion = era === this.member.era ? this.member.options.core.formatVersion : era.formatVersion;
+    const formatVersion = era === this.member.protocols.era ? this.member.protocols.core.formatVersion : era.formatVersion;
     return {
       ...batch,
       compactBelow,

@@ -1,7 +1,7 @@
-import { ConsensusError, InvariantViolation } from '@quorate/interface';
-import type { ConsensusErrorCode, Core, CoreInput, Identity, MemberId, Outcome, RoleChange } from '@quorate/interface';
+import { ConsensusError, invariant, InvariantViolation } from '@quorate/interface';
+import type { ConsensusErrorCode, Core, CoreInput, Effects, Identity, MemberId, Outcome, RoleChange } from '@quorate/interface';
 import { GuardedMachine } from './apply/guarded-machine.ts';
-import { DiskStall } from './disk-stall.ts';
+import { DiskHealth, type DiskPeers } from './disk-health/disk-health.ts';
 import { Roster } from './membership/roster.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import type { ReplicaObserver } from './replica-hooks.ts';
@@ -14,85 +14,135 @@ import { ReplicaShare } from './sharing/replica-share.ts';
 import { ResourcePool } from './sharing/shared-resources.ts';
 import type { Deliver } from './commands/waiters.ts';
 import { MemoryGate } from './memory/memory-gate.ts';
-import type { Era } from './eras/era.ts';
+import { reportedEpoch } from './eras/era.ts';
 import { Protocols } from './eras/protocols.ts';
-import type { Protocol } from './eras/protocols.ts';
 
-/** The state and functions that all components of one member share. `Turn` installs `schedule` and `post`. */
-export class Member<M> {
-  readonly options: ResolvedOptions<M>;
+/** What the shared state needs from the components that are built on it. */
+export interface MemberWiring extends DiskPeers {
+  /** Schedules a turn at the end of the current event loop iteration, for commands and reads only. */
+  readonly schedule: () => void;
+  /** Queues a task in the inbox. It runs at the start of the next turn, after all earlier inputs. */
+  readonly post: (task: () => void) => void;
+  /** Called when the configuration or a member's address changes. */
+  readonly rosterChanged: () => void;
+}
+
+/** How components see the shared state: only its own methods can change it. */
+export type Member<M> = Readonly<SharedState<M>>;
+
+const nextStates: Readonly<Record<ReplicaState, readonly ReplicaState[]>> = {
+  created: ['starting', 'stopped', 'failed'],
+  starting: ['running', 'stopping', 'failed'],
+  running: ['stopping', 'failed'],
+  stopping: ['stopped', 'failed'],
+  stopped: ['stopped'],
+  failed: ['failed'],
+};
+
+/** The state and functions that all components of one member share. */
+export class SharedState<M> {
+  /** The core and its codec can change, so they are in `protocols`. */
+  readonly options: Omit<ResolvedOptions<M>, 'core' | 'codec'>;
   readonly counters: Required<ReplicaCounters> = newCounters();
+  readonly protocols: Readonly<Protocols<M>>;
+  readonly machine: Readonly<GuardedMachine<M>>;
+  readonly memory: MemoryGate<M> = new MemoryGate(this);
+  readonly roster: Readonly<Roster<M>>;
+  readonly diskHealth: Readonly<DiskHealth<M>>;
+  readonly replay: Readonly<ReplayBoundary> = new ReplayBoundary();
+  /** Defined if this is one of many replicas on a node. */
+  readonly share: ReplicaShare | undefined;
+  readonly schedule: MemberWiring['schedule'];
+  readonly post: MemberWiring['post'];
   state: ReplicaState = 'created';
   identity: Identity | undefined;
   /** The agreed id of the cluster's history. It is set before `identity` shows that it is durable. */
   history: string | undefined;
   core: Core<M> | undefined;
-  /** Undefined until the cluster has changed its protocol. `options.core` and `options.codec` are always those of the current era. */
-  era: Era | undefined;
-  eraNumber = 0;
-  /** Holds the call that changes the protocol. Undefined for a replica of a node's group. */
-  eras: { giveUpAll(): void } | undefined;
-  readonly protocols: Protocols<M>;
-  /** True while this leader holds back new work, in order to end its era. */
-  isSealing = false;
   /** True while `core` is that of an era which this member has left. It gets no input then. */
   isBetweenCores = false;
-  /** The active state machine version, which is part of the replicated state. */
-  versionInForce = 1;
   role: RoleChange | undefined;
   /** True if the core has received an input since its last drain. */
   needsDrain = false;
-  /** True during the last steps of a shutdown, when no more input is accepted. */
-  closing = false;
-  readonly machine: GuardedMachine<M>;
-  readonly memory: MemoryGate<M> = new MemoryGate(this);
-  readonly roster: Roster<M>;
-  /** Defined if this is one of many replicas on a node. */
-  readonly share: ReplicaShare | undefined;
-  /**
-   * True once the startup check for a stale data directory is over, because all peers have reported or `graceMs` has passed. Only
-   * then does the member take part.
-   */
-  staleCheckDone = false;
-  /** True while this member was added as a voter but cannot be relied on for a quorum yet. It serves no reads meanwhile. */
-  joining = false;
-  /** Returns a sentence, after a space, on what a joining member waits for, or nothing. */
-  joiningAdvice: () => string = () => '';
-  /** True once this member has applied everything that was committed when it last (re)connected to the leader. */
-  caughtUp = false;
-  /** From this time on, this member has had no link to a leader for longer than an election takes. Infinity while it has one. */
-  cutOffAtMs: number = Number.POSITIVE_INFINITY;
-  readonly diskStall: DiskStall<M>;
-  /** The size of the entries that the journal has been given, but has not made durable yet. */
-  unwrittenBytes = 0;
-  /** Defined if the state is on disk. */
-  engineWatch: { preloaded(command: Uint8Array, isDone: boolean): void } | undefined;
-  readonly replay: ReplayBoundary = new ReplayBoundary();
-  observer: ReplicaObserver | undefined;
   /** True if something has happened that the `ControlPlane` may have to react to. */
   isControlDue = true;
-  /** Schedules a turn at the end of the current event loop iteration, for commands and reads only. */
-  schedule: () => void = () => {};
-  /** Queues a task in the inbox. It runs at the start of the next turn, after all earlier inputs. */
-  post: (task: () => void) => void = () => {};
-  /** Returns the advice for a call that has found no leader, with the reason why each peer is not connected. */
-  noLeaderAdvice: () => string = () => 'Try again.';
+  /** The active state machine version. It is part of the replicated state, so only the `Interpreter` writes it. */
+  versionInForce = 1;
+  observer: ReplicaObserver | undefined;
+  private isClosing = false;
 
-  constructor(options: ResolvedOptions<M>) {
+  constructor(options: ResolvedOptions<M>, wiring: MemberWiring) {
     this.options = options;
-    this.protocols = new Protocols(this);
+    this.schedule = wiring.schedule;
+    this.post = wiring.post;
+    this.protocols = new Protocols(this, options);
     this.machine = new GuardedMachine(this);
-    this.roster = new Roster(this);
-    this.diskStall = new DiskStall(this);
+    this.roster = new Roster(this, wiring.rosterChanged);
+    this.diskHealth = new DiskHealth(this, wiring);
     this.share = options.shared instanceof ResourcePool ? new ReplicaShare(this, options.shared) : undefined;
   }
 
-  /** Makes a protocol the one that all components see. */
-  enter(era: Era | undefined, { core, codec }: Protocol<M>): void {
-    this.era = era;
-    this.eraNumber = era?.number ?? 0;
-    Object.assign(this.options, { core, codec });
-    if (this.identity !== undefined && era !== undefined) this.identity = { ...this.identity, protocol: core.protocol };
+  become(state: ReplicaState): void {
+    invariant(nextStates[this.state].includes(state), 'the lifecycle of a member only moves forward');
+    this.state = state;
+  }
+
+  /** Accepts no more input, during the last steps of a shutdown. */
+  close(): void {
+    this.isClosing = true;
+  }
+
+  /** Adopts the identity of the storage that has just been opened. */
+  opened(identity: Identity): void {
+    invariant(this.identity === undefined, 'a member opens its storage once');
+    this.identity = identity;
+    if (this.keepsHistory) this.history = identity.history ?? this.options.history?.known;
+  }
+
+  /** Replaces the identity instead of changing it, because earlier status objects refer to it. */
+  amendIdentity(fields: Partial<Identity>): void {
+    invariant(this.identity !== undefined, 'only an open storage has an identity');
+    this.identity = { ...this.identity, ...fields };
+  }
+
+  /** Only the first id counts, because a member never moves to another history. */
+  agreeOnHistory(id: string | undefined): void {
+    this.history ??= id;
+  }
+
+  installCore(core: Core<M>): Core<M> {
+    invariant(this.core === undefined || this.isBetweenCores, 'a member runs one core at a time');
+    this.isBetweenCores = false;
+    return (this.core = core);
+  }
+
+  retireCore(): void {
+    this.isBetweenCores = true;
+  }
+
+  /** Takes a role from the core, and returns it with the epoch that clients see. */
+  adoptRole(role: RoleChange): RoleChange {
+    return (this.role = { ...role, epoch: reportedEpoch(this.protocols.era, role.epoch) });
+  }
+
+  requestDrain(): void {
+    this.needsDrain = true;
+  }
+
+  /** Returns the core's effects, unless it has had no input. */
+  drain(): Effects<M> | undefined {
+    if (!this.needsDrain || this.core === undefined) return undefined;
+    this.needsDrain = false;
+    return this.core.drain(this.now());
+  }
+
+  /** Makes the rest of this turn and the next one visit the control plane. */
+  wakeControl(): void {
+    this.isControlDue = true;
+  }
+
+  controlVisited(): void {
+    this.isControlDue = false;
   }
 
   /** Schedules a turn that visits all components. */
@@ -113,7 +163,7 @@ export class Member<M> {
 
   /** False once the member has failed or stopped, so that late completions are ignored. */
   get alive(): boolean {
-    return this.state !== 'failed' && this.state !== 'stopped' && !this.closing;
+    return this.state !== 'failed' && this.state !== 'stopped' && !this.isClosing;
   }
 
   /** True if this member takes part in agreeing on the id of the history. */
@@ -126,20 +176,18 @@ export class Member<M> {
     return (this.core?.status().commit ?? 0) > 0;
   }
 
-  /** The error code for requests that arrive while the member is not running. */
-  get notRunningCode(): 'E_NOT_READY' | 'E_STOPPED' {
-    return this.state === 'created' || this.state === 'starting' ? 'E_NOT_READY' : 'E_STOPPED';
+  /** Returns the error for a call that arrives while the member is not running, or undefined if it runs. */
+  notRunning(advice = ' Ask another member.'): ConsensusError | undefined {
+    const { state } = this;
+    if (state === 'running') return undefined;
+    const code = state === 'created' || state === 'starting' ? 'E_NOT_READY' : 'E_STOPPED';
+    return this.error(code, `this member is ${state}.${advice}`, 'not-applied');
   }
 
   /** True if this member is the leader and accepts proposals. */
   get leading(): boolean {
     const role = this.role;
     return role !== undefined && role.role === 'leader' && role.ready;
-  }
-
-  /** True if too much waits for the disk to accept commands. The core's limit misses the entries that the followers have committed. */
-  get isJournalBehind(): boolean {
-    return this.unwrittenBytes > this.options.limits.core.uncommittedBytes;
   }
 
   /** The leader, while it is known to be working. */
@@ -150,7 +198,7 @@ export class Member<M> {
   emit(event: ReplicaEvent): void {
     if (event.type === 'fatal' || event.type === 'stopped') {
       this.memory.replaced(0);
-      this.diskStall.end();
+      this.diskHealth.end();
     }
     if (event.type === 'fatal') this.observer?.stopped(event.failure);
     else if (event.type === 'stopped') this.observer?.stopped(undefined);

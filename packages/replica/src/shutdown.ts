@@ -1,8 +1,9 @@
 import type { Failure, MemberId } from '@quorate/interface';
 import { hasFixedLeader, scaledWaitMs } from '@quorate/interface/internal';
-import type { Apply } from './apply/apply.ts';
+import type { AppliedState } from './apply/applied-state.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { Forwarding } from './commands/forwarding.ts';
+import type { Uses } from './components.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import type { Member } from './member.ts';
@@ -10,29 +11,25 @@ import type { Membership } from './membership/membership.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { StopOptions } from './replica.ts';
-import type { DamageRepair } from './snapshots/damage-repair.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
-import { stopParts } from './stop-parts.ts';
-import type { TenureManager } from './commands/tenure-manager.ts';
 
 /** The components of the member that `Shutdown` uses. */
 export interface ShutdownParts<M> {
   readonly member: Member<M>;
-  readonly writer: JournalWriter<M>;
-  readonly links: Links<M>;
-  readonly apply: Apply<M>;
-  readonly forwarding: Forwarding<M>;
-  readonly proposals: Proposals<M>;
-  readonly tenures: TenureManager<M>;
-  readonly reads: Reads<M>;
-  readonly membership: Membership<M>;
-  readonly snapshots: Snapshots<M>;
-  readonly repair: DamageRepair<M>;
-  readonly pull: SnapshotPull<M>;
-  readonly clientServer: NativeClientServer<M> | undefined;
-  readonly startup: Startup<M>;
+  readonly writer: Uses<JournalWriter<M>, 'finish'>;
+  readonly links: Uses<Links<M>, 'linkOf' | 'flush'>;
+  readonly apply: AppliedState;
+  readonly forwarding: Uses<Forwarding<M>, 'refuseAllFurther'>;
+  readonly proposals: Uses<Proposals<M>, 'waiters' | 'refusals'>;
+  readonly reads: Uses<Reads<M>, 'pending'>;
+  readonly membership: Uses<Membership<M>, 'leadership'>;
+  readonly snapshots: Uses<Snapshots<M>, 'abandon'>;
+  readonly pull: Uses<SnapshotPull<M>, 'cancel'>;
+  readonly clientServer: Uses<NativeClientServer<M>, 'flush'> | undefined;
+  readonly startup: Uses<Startup<M>, 'listening' | 'closeStorage' | 'done'>;
+  readonly stopComponents: () => void;
 }
 
 /**
@@ -62,7 +59,7 @@ export class Shutdown<M> {
   begin(options: StopOptions, done: (problem?: Failure) => void): void {
     const { member, proposals } = this.parts;
     if (member.state === 'created' || member.state === 'stopped') {
-      member.state = 'stopped';
+      member.become('stopped');
       done();
       return;
     }
@@ -80,12 +77,12 @@ export class Shutdown<M> {
       return;
     }
     const wasRunning = member.state === 'running';
-    member.state = 'stopping';
+    member.become('stopping');
     member.post(() => {
       if (!wasRunning) return;
       proposals.refusals.giveUpWaiting('this member began to shut down');
       this.parts.forwarding.refuseAllFurther();
-      if (options.handOver && !hasFixedLeader(member.options.core)) this.beginTransfer();
+      if (options.handOver && !hasFixedLeader(member.protocols.core)) this.beginTransfer();
     });
   }
 
@@ -115,7 +112,7 @@ export class Shutdown<M> {
     // any.
     if (this.transferTarget !== undefined && links.linkOf(this.transferTarget) === undefined) this.beginTransfer();
     if (this.transferTarget !== undefined && !member.leading)
-      this.newLeaderDueMs ??= now + scaledWaitMs(newLeaderTimeoutMs, member.options.core.electionTimeoutMs);
+      this.newLeaderDueMs ??= now + scaledWaitMs(newLeaderTimeoutMs, member.protocols.core.electionTimeoutMs);
     // Stay up until the new leader is known. Followers of older releases keep forwarding commands here until then, and can retry
     // them only if they get a refusal.
     this.awaitsNewLeader = member.role?.leader === undefined && now < (this.newLeaderDueMs ?? now);
@@ -124,7 +121,7 @@ export class Shutdown<M> {
     if ((transferDone && finished) || now >= this.deadlineMs) this.close();
   }
 
-  nextDeadlineMs(): number {
+  get controlDeadlineMs(): number {
     if (this.parts.member.state !== 'stopping') return Number.POSITIVE_INFINITY;
     return this.awaitsNewLeader ? Math.min(this.deadlineMs, this.newLeaderDueMs ?? this.deadlineMs) : this.deadlineMs;
   }
@@ -132,13 +129,13 @@ export class Shutdown<M> {
   private close(): void {
     const { member, writer, apply, snapshots, pull, clientServer, links, startup } = this.parts;
     const { transport, clientTransport } = member.options;
-    stopParts(this.parts, 'stopped');
+    this.parts.stopComponents();
     clientServer?.flush();
     links.flush();
     snapshots.abandon();
     pull.cancel();
     writer.finish(apply.applied);
-    member.closing = true;
+    member.close();
     const closeStorage = (): void => startup.closeStorage((problem) => this.finish(problem));
     const closeClients = (): void => (clientTransport === undefined ? closeStorage() : clientTransport.close(closeStorage));
     if (startup.listening) transport.close(closeClients);
@@ -147,7 +144,7 @@ export class Shutdown<M> {
 
   private finish(problem: Failure | undefined): void {
     const { member, startup } = this.parts;
-    member.state = problem === undefined ? 'stopped' : 'failed';
+    member.become(problem === undefined ? 'stopped' : 'failed');
     startup.done(problem);
     if (problem === undefined) member.emit({ type: 'stopped' });
     else member.emit({ type: 'fatal', failure: problem });

@@ -12,6 +12,9 @@ import type {
   TransportHandlers,
 } from '@quorate/interface';
 import { isCheckpointId, textOf } from '@quorate/interface/internal';
+import type { AppliedState } from './apply/applied-state.ts';
+import type { Uses } from './components.ts';
+import type { Membership } from './membership/membership.ts';
 import type { PeerAdmission } from './peers/admission.ts';
 import type { Apply } from './apply/apply.ts';
 import type { Checkpoints } from './checkpoints/checkpoints.ts';
@@ -28,22 +31,22 @@ import type { Member } from './member.ts';
 import type { DamageRepair } from './snapshots/damage-repair.ts';
 import { SnapshotRestore } from './snapshots/snapshot-restore.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
-import { reportedEpoch } from './eras/era.ts';
 import { recoveredIn, storedEra } from './eras/stored-era.ts';
 
 /** The components of the member that `Startup` uses. */
 export interface StartupParts<M> {
   readonly member: Member<M>;
-  readonly admission: PeerAdmission<M>;
+  readonly admission: Uses<PeerAdmission<M>, 'begin' | 'hello'>;
   readonly owner: DataOwner<M>;
-  readonly tracker: IncarnationTracker<M>;
-  readonly writer: JournalWriter<M>;
-  readonly links: Links<M>;
+  readonly tracker: Uses<IncarnationTracker<M>, 'isEnabled' | 'begin'>;
+  readonly writer: Uses<JournalWriter<M>, 'begin'>;
+  readonly links: Uses<Links<M>, 'handlers' | 'begin'>;
+  readonly membership: Uses<Membership<M>, 'joining'>;
   readonly joins: JoinRequests<M>;
-  readonly apply: Apply<M>;
-  readonly snapshots: Snapshots<M>;
-  readonly repair: DamageRepair<M>;
-  readonly clientServer: NativeClientServer<M> | undefined;
+  readonly apply: AppliedState & Uses<Apply<M>, 'due' | 'commit' | 'slice' | 'restored'>;
+  readonly snapshots: Uses<Snapshots<M>, 'coreLimits' | 'checkpoints' | 'begin'>;
+  readonly repair: Uses<DamageRepair<M>, 'begin'>;
+  readonly clientServer: Uses<NativeClientServer<M>, 'handlers'> | undefined;
   readonly listenToJournal: () => void;
   /** Puts a frame into the turn's inbox. The id of a client's link is negated, to tell it from a member's. */
   readonly receive: (link: LinkId, frame: Uint8Array) => void;
@@ -72,14 +75,14 @@ export class Startup<M> {
     const { member, owner } = this.parts;
     const { options } = member;
     this.report = done;
-    member.state = 'starting';
+    member.become('starting');
     member.share?.pool.journal.join(member.share.journal);
     const expected = {
       clusterId: options.clusterId,
       member: options.self,
       name: options.name,
-      protocol: options.core.protocol,
-      formatVersion: options.core.formatVersion,
+      protocol: member.protocols.core.protocol,
+      formatVersion: member.protocols.core.formatVersion,
       newDiskId: versionedDiskId(options.newDiskId, options.stateMachine.version),
       machine: owner.own,
     };
@@ -104,7 +107,7 @@ export class Startup<M> {
   private opened(identity: Identity | Failure): void {
     const { member, listenToJournal } = this.parts;
     if (isFailure(identity)) throw new MemberStop(identity);
-    member.identity = identity;
+    member.opened(identity);
     listenToJournal();
     member.options.storage.journal.open((result) => member.post(() => this.journalOpened(identity, result)));
   }
@@ -116,7 +119,7 @@ export class Startup<M> {
     const era = storedEra(result);
     if (isFailure(era)) throw new MemberStop(era);
     member.protocols.require(era ?? identity.protocol, (protocol) => {
-      member.enter(era, protocol);
+      member.protocols.enter(era, protocol);
       admission.begin(identity);
       this.examine(result);
     });
@@ -125,7 +128,7 @@ export class Startup<M> {
   private examine(result: Recovered): void {
     const { member, owner, tracker } = this.parts;
     this.recovered = result;
-    this.parts.writer.begin(result, member.era);
+    this.parts.writer.begin(result, member.protocols.era);
     this.storedTo = Math.max(result.commit, result.runs.at(-1)?.to ?? 0);
     const list = (): void => member.options.storage.snapshots.list((metas) => member.post(() => this.listed(result, metas)));
     owner.examine(result, () => tracker.begin(result.commit, list));
@@ -191,8 +194,7 @@ export class Startup<M> {
   private replay(): void {
     this.parts.apply.commit(this.recovered?.commit ?? 0, 0, 0);
     this.replaying = true;
-    const { checkpoints } = this.parts.snapshots;
-    if (checkpoints !== undefined) checkpoints.hasState = true;
+    this.parts.snapshots.checkpoints?.begin();
   }
 
   /** Replays recovered entries for one time slice, and continues the startup when all are applied. Called once per turn. */
@@ -211,13 +213,14 @@ export class Startup<M> {
   /** Creates the core of the member's era. */
   createCore(recovered: Recovered): Core<M> {
     const { member } = this.parts;
-    const { options, identity, era } = member;
-    member.core = createCore(options.core, {
+    const { options, identity } = member;
+    const { era } = member.protocols;
+    const core = createCore(member.protocols.core, {
       self: options.self,
       incarnation: identity?.incarnation ?? 0,
       // A joining member's `genesis` is later than the first configurations in its log. With id 0, each of those replaces it.
       genesis: era?.config ?? { ...options.genesis, id: 0 },
-      recovered: era === undefined ? recovered : recoveredIn(era, options.core, recovered),
+      recovered: era === undefined ? recovered : recoveredIn(era, member.protocols.core, recovered),
       random: () => options.host.random(),
       limits: this.parts.snapshots.coreLimits,
       now: member.now(),
@@ -225,34 +228,35 @@ export class Startup<M> {
       redials: true,
       fifoLinks: options.transport.delivery === 'fifo',
     });
-    return member.core;
+    return member.installCore(core);
   }
 
   private startCore(): void {
     const { member, apply } = this.parts;
     const { role, config, commit } = this.createCore(this.recovered as Recovered).status();
     this.recovered = undefined;
-    member.role = { ...role, epoch: reportedEpoch(member.era, role.epoch) };
-    const { roster, options } = member;
+    member.adoptRole(role);
+    const { roster } = member;
     // A core that rejects its recovered log reports a commit index of 0, so take the minimum. It reports the reason in its first
     // drain.
-    if (options.core.abilities.reconfigure) roster.adoptApplied(Math.min(apply.applied, commit));
+    if (member.protocols.core.abilities.reconfigure) roster.adoptApplied(Math.min(apply.applied, commit));
     else roster.adopt(config);
     roster.begin();
+    this.parts.membership.joining.begin();
     if (apply.applied > 0) member.step({ type: 'applied', index: apply.applied });
-    member.needsDrain = true;
+    member.requestDrain();
   }
 
   private openTransports(): void {
     const { member, admission, tracker, links, joins, receive } = this.parts;
     const handlers = joins.handlers(links.handlers(receive));
-    let { history, era } = member;
+    let [history, era] = [member.history, member.protocols.era];
     let { hello } = handlers;
     // The members may agree on their history, or change their protocol, after the transport has started.
     Object.defineProperty(handlers, 'hello', {
       get() {
-        if (history !== member.history || era !== member.era)
-          [history, era, hello] = [member.history, member.era, admission.hello(tracker.isEnabled)];
+        if (history !== member.history || era !== member.protocols.era)
+          [history, era, hello] = [member.history, member.protocols.era, admission.hello(tracker.isEnabled)];
         return hello;
       },
       set(other: Uint8Array) {
@@ -296,7 +300,7 @@ export class Startup<M> {
 
   private ready(): void {
     const { member } = this.parts;
-    if (member.state === 'starting') member.state = 'running';
+    if (member.state === 'starting') member.become('running');
     this.parts.repair.begin();
     member.replay.started(this.storedTo, member.options.host.wallMs());
     this.done();

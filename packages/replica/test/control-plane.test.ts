@@ -16,27 +16,27 @@ function restingLeader() {
     scripted.cluster.world.pass(5);
   };
   submit();
-  return { replica, control: (replica as MemberRuntime<unknown>).control, submit };
+  return { replica, ...(replica as MemberRuntime<unknown>).parts, submit };
 }
 
 test('a command does not visit the control plane, and a request does', () => {
-  const { control, submit } = restingLeader();
+  const { control, member, submit } = restingLeader();
   const skipped = new Set();
   control.onSkipped = (phase) => skipped.add(phase);
   submit();
   expect(skipped.size).toBe(5);
   skipped.clear();
-  control.parts.member.request();
+  member.request();
   submit();
   expect(skipped.size).toBe(0);
 });
 
 test('the check fails a member whose component has work without a wake-up', () => {
-  const { replica, control, submit } = restingLeader();
+  const { replica, links, submit } = restingLeader();
   checkWakeUps(replica);
   submit();
   expect(replica.status().state).toBe('running');
-  control.parts.links.watch.silences += 1;
+  links.watch.silences += 1;
   submit();
   expect(replica.status().state).toBe('failed');
 });

@@ -32,6 +32,13 @@ const noReply = new Uint8Array(0);
 const tenureIsOver = 'the command of a leader task was skipped, because a later tenure has begun.';
 const malformedAdvice = 'An earlier release wrote such entries when a command was not a Uint8Array. No action is needed.';
 
+interface ApplyEvents {
+  /** Called with the ordinal of each command that the state machine has applied. Undefined if nobody needs that. */
+  readonly applied: ((ordinal: number) => void) | undefined;
+  /** Called for each applied `beginTenure` command, before its proposer gets the reply. */
+  tenureBegun(): void;
+}
+
 /**
  * Applies committed entries to the state machine in time slices, and delivers replies and events in log order. An entry is
  * applied only after the journal write that gates its commit is durable on this member.
@@ -41,8 +48,6 @@ export class Apply<M> {
   readonly sessions: SessionTable;
   readonly commandIds: CommandIdTable;
   readonly listeners: Set<EventListener> = new Set();
-  /** True while a snapshot is about to replace the state, so that no entries may be applied. */
-  paused = false;
   /** True while the state machine's engine has too many changes to take more. */
   isHeld = false;
   /**
@@ -50,13 +55,11 @@ export class Apply<M> {
    * seal, and no read of the old era that has begun after its commit is served.
    */
   seal: Era | undefined;
-  /** The callers that wait for replies. `MemberRuntime` sets this before the first entry is applied. */
-  waiters: Waiters | undefined;
-  /** Called with the ordinal of each command that the state machine has applied. */
-  onApplied: (ordinal: number) => void = () => {};
-  /** Called for each applied `beginTenure` command, before its proposer gets the reply. */
-  onTenure: () => void = () => {};
+  /** The index of the newest snapshot that is to replace the state. */
+  private awaitedIndex: Index = 0;
   private readonly member: Member<M>;
+  private readonly waiters: Waiters;
+  private readonly events: ApplyEvents;
   private readonly fetcher: EntryFetcher<M>;
   private cursor: EntryCursor;
   private readonly interpreter: Interpreter;
@@ -81,8 +84,10 @@ export class Apply<M> {
   /** Incremented with each restored snapshot, so that entries requested before the restore are discarded. */
   private generation = 0;
 
-  constructor(member: Member<M>) {
+  constructor(member: Member<M>, waiters: Waiters, events: ApplyEvents) {
     this.member = member;
+    this.waiters = waiters;
+    this.events = events;
     this.interpreter = new Interpreter(member, member.options.stateMachine);
     this.sessions = this.interpreter.sessions;
     this.commandIds = this.interpreter.commandIds;
@@ -147,6 +152,20 @@ export class Apply<M> {
 
   get due(): boolean {
     return !this.paused && !this.isHeld && !this.fetching && this.applied < this.open;
+  }
+
+  /** True while a snapshot is about to replace the state, so that no entries may be applied. */
+  get paused(): boolean {
+    return this.awaitedIndex > this.applied;
+  }
+
+  /** Pauses until a snapshot at `index` is restored, unless the state has reached that index. */
+  awaitSnapshot(index: Index): void {
+    this.awaitedIndex = Math.max(this.awaitedIndex, index);
+  }
+
+  hold(isHeld: boolean): void {
+    this.isHeld = isHeld;
   }
 
   commit(index: Index, gate: WriteNumber, durable: WriteNumber): void {
@@ -257,7 +276,7 @@ export class Apply<M> {
     if (verdict === 'seal') return !this.meetSeal();
     const { reader } = interpreter;
     const own = reader.origin === member.options.self && reader.incarnation === member.identity?.incarnation;
-    const sequence = own && this.waiters?.has(reader.sequence) === true ? reader.sequence : 0;
+    const sequence = own && this.waiters.has(reader.sequence) ? reader.sequence : 0;
     if (verdict === 'run') this.run(sequence);
     else this.follow(verdict, sequence);
     return true;
@@ -270,7 +289,7 @@ export class Apply<M> {
     if (era === undefined) return false;
     member.request();
     // A start replays the seals that this member has passed since its last snapshot.
-    if (era.number <= member.eraNumber) this.passSeal(era);
+    if (era.number <= member.protocols.eraNumber) this.passSeal(era);
     else [this.seal, this.committed, this.open, this.gated] = [era, this.applied, this.applied, []];
     return true;
   }
@@ -312,12 +331,12 @@ export class Apply<M> {
         if (sequence !== 0) this.answer(sequence, encodeSessionId(this.ordinal));
         return;
       case 'tenure-begun':
-        this.onTenure();
+        this.events.tenureBegun();
         if (sequence !== 0) this.answer(sequence, noReply);
         return;
       case 'tenure-over':
         member.counters.voided += 1;
-        if (sequence !== 0) this.waiters?.answer(sequence, member.error('E_NOT_LEADER', tenureIsOver, 'not-applied'), undefined);
+        if (sequence !== 0) this.waiters.answer(sequence, member.error('E_NOT_LEADER', tenureIsOver, 'not-applied'), undefined);
         return;
       default:
         member.counters.duplicates += 1;
@@ -337,12 +356,12 @@ export class Apply<M> {
     } else if (check === 'ahead') {
       const text = `session ${session} is missing commands before number ${sessionSequence}. Send the missing commands again.`;
       // This attempt is never applied, but an earlier attempt that is still in flight may be applied after the missing commands.
-      const outcome = this.waiters?.isUnknown(sequence) === true ? 'unknown' : 'not-applied';
-      this.waiters?.answer(sequence, this.member.error('E_OUT_OF_SEQUENCE', text, outcome), undefined);
+      const outcome = this.waiters.isUnknown(sequence) ? 'unknown' : 'not-applied';
+      this.waiters.answer(sequence, this.member.error('E_OUT_OF_SEQUENCE', text, outcome), undefined);
     } else {
       // An earlier attempt may have been applied before the session or the stored reply was evicted, so the outcome is unknown.
       const text = `session ${session} has expired or no longer stores the reply to command ${sessionSequence}. Open a new session.`;
-      this.waiters?.answer(sequence, this.member.error('E_SESSION_EXPIRED', text, 'unknown'), undefined);
+      this.waiters.answer(sequence, this.member.error('E_SESSION_EXPIRED', text, 'unknown'), undefined);
     }
   }
 
@@ -355,7 +374,7 @@ export class Apply<M> {
       member.log('warn', `a command was not applied, because a different one has used ${what}. Give each command its own id.`);
     if (first.reply !== undefined) return this.answer(sequence, first.reply.slice());
     const dropped = `the command with ${what} took effect earlier, but its reply is no longer stored. Read the state instead.`;
-    this.waiters?.answer(sequence, member.error('E_SESSION_EXPIRED', dropped, 'unknown'), undefined);
+    this.waiters.answer(sequence, member.error('E_SESSION_EXPIRED', dropped, 'unknown'), undefined);
   }
 
   private run(sequence: number): void {
@@ -392,7 +411,7 @@ export class Apply<M> {
     member.observer?.applied(events, stamp, member.replay.isReplayed(stamp, sequence !== 0));
     if (events !== undefined) this.notifyListeners(events, stamp);
     if (sequence !== 0) this.answerRun(sequence, result);
-    this.onApplied(stamp.ordinal);
+    this.events.applied?.(stamp.ordinal);
   }
 
   private notifyListeners(events: readonly object[], stamp: Stamp): void {
@@ -407,7 +426,7 @@ export class Apply<M> {
 
   private answer(sequence: number, result: Uint8Array): void {
     this.member.counters.answered += 1;
-    this.waiters?.answer(sequence, undefined, result);
+    this.waiters.answer(sequence, undefined, result);
   }
 
   /** Delivers the state machine's reply to the caller, or an error if the reply was invalid. */
@@ -415,7 +434,7 @@ export class Apply<M> {
     const { problem } = this.collector;
     if (problem === undefined) return this.answer(sequence, result);
     const text = `apply of the state machine ${this.member.options.stateMachine.name} ${problem}. The command took effect. Fix the state machine's reply.`;
-    this.waiters?.answer(sequence, this.member.error('E_STATE_MACHINE', text, 'unknown'), undefined);
+    this.waiters.answer(sequence, this.member.error('E_STATE_MACHINE', text, 'unknown'), undefined);
   }
 
   /**

@@ -80,7 +80,7 @@ export class DataOwner<M> {
     storage.rememberMachine(own, (problem) =>
       member.post(() => {
         if (problem !== undefined) throw new MemberStop(problem);
-        if (member.identity !== undefined) member.identity = { ...member.identity, machine: own };
+        member.amendIdentity({ machine: own });
       }),
     );
   }

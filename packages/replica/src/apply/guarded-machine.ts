@@ -35,6 +35,11 @@ export class GuardedMachine<M> {
     this.machine = member.options.stateMachine;
   }
 
+  /** Records a failure of the engine, and returns the first one. */
+  engineFailed(problem: Failure): Failure {
+    return (this.engineFailure ??= problem);
+  }
+
   /** Applies a command. If the state machine throws, the member stops, because the command may have been partly applied. */
   apply(command: Uint8Array, stamp: Stamp, out: ApplySink): void {
     let result: unknown;
@@ -60,10 +65,10 @@ export class GuardedMachine<M> {
   }
 
   /** An exception ends the loading. `prepare` meets it again, and fails the command. */
-  preload(command: Uint8Array): boolean {
+  preload(command: Uint8Array, watch: { preloaded(command: Uint8Array, isDone: boolean): void } | undefined): boolean {
     try {
       const isDone = this.machine.durable?.preload?.(command) !== false;
-      this.member.engineWatch?.preloaded(command, isDone);
+      watch?.preloaded(command, isDone);
       return isDone;
     } catch (error) {
       rethrowInternal(error);

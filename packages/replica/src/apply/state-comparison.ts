@@ -1,6 +1,7 @@
 import type { MemberId, StateHash } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
-import type { Links } from '../peers/links.ts';
+import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 
@@ -17,13 +18,13 @@ type Round = Map<MemberId, number>;
  */
 export class StateComparison<M> {
   private readonly member: Member<M>;
-  private readonly admission: PeerAdmission<M>;
-  private readonly links: Links<M>;
+  private readonly admission: Uses<PeerAdmission<M>, 'config' | 'machineOf'>;
+  private readonly links: PeerLinks;
   private readonly rounds = new Map<number, Round>();
   /** The newest result for each member. */
   private readonly verdicts = new Map<MemberId, { readonly ordinal: number; readonly differs: boolean }>();
 
-  constructor(parts: { member: Member<M>; admission: PeerAdmission<M>; links: Links<M> }) {
+  constructor(parts: { member: Member<M>; admission: Uses<PeerAdmission<M>, 'config' | 'machineOf'>; links: PeerLinks }) {
     this.member = parts.member;
     this.admission = parts.admission;
     this.links = parts.links;

@@ -1,26 +1,34 @@
 import { ConsensusError, isFailure } from '@quorate/interface';
-import type { Apply } from '../apply/apply.ts';
+import type { AppliedState } from '../apply/applied-state.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
-import type { CheckpointExports } from '../checkpoints/checkpoint-exports.ts';
+import type { Uses } from '../components.ts';
 import type { Member } from '../member.ts';
+import type { Membership } from '../membership/membership.ts';
 import { barrierRequest } from '../reads/reads.ts';
 import type { Reads } from '../reads/reads.ts';
+import type { Snapshots } from '../snapshots/snapshots.ts';
 import type { CapturedState, CaptureDone } from './captured-state.ts';
+
+interface CaptureParts<M> {
+  readonly member: Member<M>;
+  readonly apply: AppliedState;
+  readonly reads: Uses<Reads<M>, 'query'>;
+  readonly snapshots: Uses<Snapshots<M>, 'checkpoints'>;
+  readonly membership: Uses<Membership<M>, 'joining'>;
+}
 
 /** Opens snapshots of the state machine for backups. */
 export class StateCapture<M> {
-  /** Counts how often a peer's snapshot has replaced the state, which invalidates all open captures. */
-  replacements = 0;
-  private readonly member: Member<M>;
-  private readonly apply: Apply<M>;
-  private readonly reads: Reads<M>;
-  private readonly exports: CheckpointExports<M> | undefined;
+  private readonly parts: CaptureParts<M>;
+  private replacements = 0;
 
-  constructor(member: Member<M>, apply: Apply<M>, reads: Reads<M>, exports: CheckpointExports<M> | undefined) {
-    this.member = member;
-    this.apply = apply;
-    this.reads = reads;
-    this.exports = exports;
+  constructor(parts: CaptureParts<M>) {
+    this.parts = parts;
+  }
+
+  /** Invalidates all open captures, because a peer's snapshot has replaced the state. */
+  restored(): void {
+    this.replacements += 1;
   }
 
   begin(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining: boolean): void {
@@ -34,14 +42,14 @@ export class StateCapture<M> {
     // Do not use a local read here, because after a restart that waits for the peers. A backup is needed most when the peers are
     // gone.
     if (consistency === 'local') finish();
-    else this.reads.query({ request: barrierRequest, deadlineMs, receiver: finish, token: 0 }, consistency);
+    else this.parts.reads.query({ request: barrierRequest, deadlineMs, receiver: finish, token: 0 }, consistency);
   }
 
   private refusal(evenIfJoining: boolean): ConsensusError | undefined {
-    const { member } = this;
-    if (member.state !== 'running')
-      return member.error(member.notRunningCode, `this member is ${member.state}. Ask another member.`, 'not-applied');
-    if (member.joining && !evenIfJoining)
+    const { member, membership } = this.parts;
+    const notRunning = member.notRunning();
+    if (notRunning !== undefined) return notRunning;
+    if (membership.joining.isActive && !evenIfJoining)
       return member.error(
         'E_NOT_READY',
         'this member is still joining and does not have all data yet. Ask another member.',
@@ -51,7 +59,8 @@ export class StateCapture<M> {
   }
 
   private open(deadlineMs: number, done: (result: CapturedState | ConsensusError) => void): void {
-    const { member, apply, exports } = this;
+    const { member, apply, snapshots } = this.parts;
+    const exports = snapshots.checkpoints?.exports;
     const { visible: index, clusterMs } = apply;
     const ordinal = apply.midCommand ? apply.ordinal - 1 : apply.ordinal;
     if (exports === undefined) {
@@ -69,7 +78,8 @@ export class StateCapture<M> {
     { index, ordinal, clusterMs, version, tenure, commandIds }: Omit<CapturedState, 'versionInForce' | 'next' | 'close'>,
     reader: GuardedReader | undefined,
   ): CapturedState | ConsensusError {
-    const { member, replacements } = this;
+    const { member } = this.parts;
+    const { replacements } = this;
     const unreadable = "the state machine's snapshot failed. The member's log has the cause.";
     if (reader === undefined) return member.error('E_STATE_MACHINE', unreadable, 'not-applied');
     let isOpen = true;

@@ -84,8 +84,11 @@ export class CheckpointExports<M> {
     if (opened !== undefined) this.member.machine.contain('CheckpointExport.close', () => opened.close());
   }
 
-  /** Fails the backups that wait. */
-  giveUpAll(error: ConsensusError = this.member.error('E_STOPPED', 'this member has stopped.', 'not-applied')): void {
+  giveUpAll(): void {
+    this.failBackups(this.member.error('E_STOPPED', 'this member has stopped.', 'not-applied'));
+  }
+
+  private failBackups(error: ConsensusError): void {
     for (const backup of this.backups.splice(0)) this.answer(backup, error);
   }
 
@@ -102,7 +105,7 @@ export class CheckpointExports<M> {
           if (isFailure(result)) {
             member.log('error', `${result.code}: ${result.text}`);
             this.denyAll();
-            this.giveUpAll(member.error('E_STATE_MACHINE', result.text, 'not-applied'));
+            this.failBackups(member.error('E_STATE_MACHINE', result.text, 'not-applied'));
           } else if (this.opened !== undefined) this.pin = new CheckpointPin(member, last, this.opened);
           this.opened = undefined;
         });

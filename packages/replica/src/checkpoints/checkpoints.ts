@@ -2,6 +2,7 @@ import { failure, isFailure } from '@quorate/interface';
 import type { Checkpoint, DurableState, Failure, Index, SnapshotMeta } from '@quorate/interface';
 import { checkpointPrefix } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
+import { EngineWatch } from '../disk-health/engine-watch.ts';
 import type { Member } from '../member.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { EngineStatus } from '../replica-status.ts';
@@ -14,7 +15,6 @@ import { Engine } from './engine.ts';
 import type { EngineScrub } from './engine-scrub.ts';
 import { ownerOf } from './engine-start.ts';
 import type { StartingHead } from './engine-start.ts';
-import { EngineWatch } from './engine-watch.ts';
 import { scrubOf } from './scrub-of.ts';
 import type { StoredCheckpoint } from './stored-checkpoint.ts';
 
@@ -44,6 +44,7 @@ interface Marking {
  */
 export class Checkpoints<M> {
   readonly engine: Engine<M>;
+  readonly watch: EngineWatch<M>;
   readonly exports: CheckpointExports<M>;
   readonly scrub: EngineScrub | undefined;
   /** The engine's checkpoint, unless a restored state is about to replace it. */
@@ -51,19 +52,16 @@ export class Checkpoints<M> {
   /** True from the beginning of a checkpoint until its result is handled. */
   isTaking = false;
   /** False until the start has adopted or restored a state. */
-  hasState = false;
+  private hasState = false;
   /** Continues a restore that waits for the engine. */
-  resume: (() => void) | undefined;
+  private resume: (() => void) | undefined;
   /** The pressure from which a restore waits. */
-  restoreLimit = 2;
-  /** See `ScrubSetup.rank`. */
-  replaceRank: () => number = () => Number.POSITIVE_INFINITY;
+  private restoreLimit = 2;
   /** Until this time a peer is taken to need the entries after the marked checkpoint. */
   private logNeededUntilMs = 0;
   private readonly member: Member<M>;
-  private readonly apply: Apply<M>;
+  private readonly apply: Readonly<Apply<M>>;
   private readonly marking: Marking;
-  private readonly watch: EngineWatch<M>;
   private isScrubbing = false;
   private lastPressure = 0;
   private unmarked: SnapshotMeta | undefined;
@@ -71,12 +69,12 @@ export class Checkpoints<M> {
   private begun = { index: 0, ordinal: 0 };
   private dueAtMs = Number.POSITIVE_INFINITY;
 
-  constructor(member: Member<M>, apply: Apply<M>, marking: Marking, durable: DurableState) {
+  constructor(member: Member<M>, apply: Readonly<Apply<M>>, marking: Marking, durable: DurableState) {
     this.member = member;
     this.apply = apply;
     this.marking = marking;
-    this.watch = member.engineWatch = new EngineWatch(member, durable, marking.guard);
-    this.scrub = scrubOf(member, durable, () => this.replaceRank());
+    this.watch = new EngineWatch(member, durable, marking.guard);
+    this.scrub = scrubOf(member, durable);
     this.engine = new Engine(member, durable, this.watch);
     this.exports = new CheckpointExports(member, this.engine);
   }
@@ -117,6 +115,18 @@ export class Checkpoints<M> {
     );
   }
 
+  /** Returns true if a restore must wait for the engine, and then calls `resume` in a later turn. */
+  defersRestore(resume: () => void): boolean {
+    const mustWait = this.pressure() >= this.restoreLimit;
+    if (mustWait) this.resume = resume;
+    return mustWait;
+  }
+
+  /** Called once the start has adopted or restored a state. */
+  begin(): void {
+    this.hasState = true;
+  }
+
   /** Called when a peer has been sent a chunk or old entries, and with false if the journal cannot give it what it needs. */
   peerCatchesUp(isServed: boolean): void {
     this.logNeededUntilMs = isServed ? this.member.now() + keepServedMs : 0;
@@ -148,7 +158,7 @@ export class Checkpoints<M> {
     const { member, apply, marking, exports, resume } = this;
     const pressure = (this.lastPressure = this.pressure());
     // Only a checkpoint relieves the engine, and none can begin in the middle of a command.
-    apply.isHeld = pressure >= 2 && !apply.midCommand && apply.applied > (this.last?.index ?? 0);
+    apply.hold(pressure >= 2 && !apply.midCommand && apply.applied > (this.last?.index ?? 0));
     if (resume !== undefined && pressure < this.restoreLimit) {
       this.resume = undefined;
       member.post(resume);

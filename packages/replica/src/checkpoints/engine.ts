@@ -1,10 +1,10 @@
 import { invariant, isFailure } from '@quorate/interface';
 import type { DurableState, Failure } from '@quorate/interface';
+import type { EngineWatch } from '../disk-health/engine-watch.ts';
 import type { Member } from '../member.ts';
 import { MemberStop } from '../member-stop.ts';
 import { contained } from './contained.ts';
 import { engineKey } from './engine-start.ts';
-import type { EngineWatch } from './engine-watch.ts';
 
 type Head = Parameters<Parameters<DurableState['open']>[1]>[0];
 
@@ -30,7 +30,7 @@ export class Engine<M> {
       key: engineKey(member.options.self, member.share !== undefined),
       onPressure: () => member.request(),
       onFailure: (failure: Failure) => {
-        const first = (member.machine.engineFailure ??= failure);
+        const first = member.machine.engineFailed(failure);
         member.post(() => {
           throw new MemberStop(first);
         });

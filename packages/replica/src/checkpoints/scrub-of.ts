@@ -5,9 +5,10 @@ import { contained } from './contained.ts';
 import { EngineScrub } from './engine-scrub.ts';
 
 /** Returns the scrub of a member's engine, which has not begun, or undefined if there is none. */
-export function scrubOf<M>(member: Member<M>, durable: DurableState, rank: () => number): EngineScrub | undefined {
+export function scrubOf<M>(member: Member<M>, durable: DurableState): EngineScrub | undefined {
   const { host, scrubIntervalMs: intervalMs, repairs } = member.options;
   if (durable.scrub === undefined || intervalMs === 0) return undefined;
+  const rank = (): number => member.diskHealth.replaceRank();
   const stop = (damage: Failure): void =>
     member.post(() => {
       throw new MemberStop(damage);

@@ -1,7 +1,8 @@
 import { ConsensusError, encodeText } from '@quorate/interface';
-import type { Apply } from '../apply/apply.ts';
+import type { AppliedState } from '../apply/applied-state.ts';
 import { decodeSessionId } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
+import type { Uses } from '../components.ts';
 import { refusedSession } from './guarded-link.ts';
 import type { GuardedLink } from './guarded-link.ts';
 import type { Member } from '../member.ts';
@@ -16,10 +17,10 @@ const catchingUp = new ConsensusError('E_NOT_READY', 'this member has not applie
  */
 export class ClientSessions<M> {
   private readonly member: Member<M>;
-  private readonly apply: Apply<M>;
-  private readonly proposals: Proposals<M>;
+  private readonly apply: AppliedState;
+  private readonly proposals: Uses<Proposals<M>, 'submit'>;
 
-  constructor(parts: { member: Member<M>; apply: Apply<M>; proposals: Proposals<M> }) {
+  constructor(parts: { member: Member<M>; apply: AppliedState; proposals: Uses<Proposals<M>, 'submit'> }) {
     this.member = parts.member;
     this.apply = parts.apply;
     this.proposals = parts.proposals;

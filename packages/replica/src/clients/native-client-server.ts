@@ -10,10 +10,12 @@ import type {
   TransportHandlers,
 } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
+import type { AppliedState } from '../apply/applied-state.ts';
+import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
-import type { Apply } from '../apply/apply.ts';
+import type { PollHandler } from '../replica-hooks.ts';
 import { Answers, ClientLink } from './client-answers.ts';
-import type { ClientPolls } from './client-polls.ts';
+import { ClientPolls } from './client-polls.ts';
 import { ClientSessions } from './client-sessions.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { GuardedLink, refusedSession } from './guarded-link.ts';
@@ -53,12 +55,13 @@ interface Client {
  */
 export class NativeClientServer<M> {
   /** Undefined unless the member serves long polls. */
-  polls: ClientPolls<M> | undefined;
+  private polls: ClientPolls<M> | undefined;
   private readonly member: Member<M>;
   private readonly transport: Transport;
-  private readonly admission: PeerAdmission<M>;
-  private readonly proposals: Proposals<M>;
-  private readonly reads: Reads<M>;
+  private readonly admission: Uses<PeerAdmission<M>, 'hello' | 'admit'>;
+  private readonly proposals: Uses<Proposals<M>, 'refusals' | 'submit'>;
+  private readonly reads: Uses<Reads<M>, 'applied' | 'query'>;
+  private readonly cutLink: { readonly cutOffAtMs: number };
   private readonly sessions: ClientSessions<M>;
   private readonly clients = new Map<LinkId, Client>();
   private readonly due = new Set<Answers>();
@@ -68,14 +71,26 @@ export class NativeClientServer<M> {
 
   constructor(
     transport: Transport,
-    parts: { member: Member<M>; admission: PeerAdmission<M>; apply: Apply<M>; proposals: Proposals<M>; reads: Reads<M> },
+    parts: {
+      member: Member<M>;
+      admission: Uses<PeerAdmission<M>, 'hello' | 'admit'>;
+      apply: AppliedState;
+      proposals: Uses<Proposals<M>, 'refusals' | 'submit'>;
+      reads: Uses<Reads<M>, 'applied' | 'query'>;
+    },
+    cutLink: { readonly cutOffAtMs: number },
   ) {
     this.transport = transport;
     this.member = parts.member;
     this.admission = parts.admission;
     this.proposals = parts.proposals;
     this.reads = parts.reads;
+    this.cutLink = cutLink;
     this.sessions = new ClientSessions(parts);
+  }
+
+  servePolls(handler: PollHandler): void {
+    this.polls = new ClientPolls(this.member, handler);
   }
 
   handlers(receive: (link: LinkId, frame: Uint8Array) => void): TransportHandlers {
@@ -204,7 +219,7 @@ export class NativeClientServer<M> {
 
   /** A client that is told at once can turn to a member that has a leader, instead of waiting for its stall timeout. */
   private cutOffRefusal(): ConsensusError | undefined {
-    return this.member.now() >= this.member.cutOffAtMs ? cutOff : undefined;
+    return this.member.now() >= this.cutLink.cutOffAtMs ? cutOff : undefined;
   }
 
   private hasCredit(state: ClientLink, bytes: number): boolean {

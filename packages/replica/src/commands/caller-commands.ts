@@ -25,10 +25,10 @@ export function checkCommandId(id: unknown): void {
 
 /** Submits the commands of `execute`, which may have an id, belong to a leader task, or be aborted. */
 export class CallerCommands<M> {
-  private readonly proposals: Proposals<M>;
-  private readonly tenures: TenureManager<M>;
+  private readonly proposals: Readonly<Proposals<M>>;
+  private readonly tenures: Readonly<TenureManager<M>>;
 
-  constructor(proposals: Proposals<M>, tenures: TenureManager<M>) {
+  constructor(proposals: Readonly<Proposals<M>>, tenures: Readonly<TenureManager<M>>) {
     this.proposals = proposals;
     this.tenures = tenures;
   }

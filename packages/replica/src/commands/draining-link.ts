@@ -1,4 +1,5 @@
 import type { LinkId } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { Links } from '../peers/links.ts';
 import type { Proposals } from './proposals.ts';
 
@@ -13,18 +14,25 @@ const drainTimeoutMs = 50;
  * applied or refused.
  */
 export class DrainingLink<M> {
-  deadlineMs: number = Number.POSITIVE_INFINITY;
-  private readonly parts: { readonly links: Links<M>; readonly proposals: Proposals<M> };
+  controlDeadlineMs: number = Number.POSITIVE_INFINITY;
+  private readonly parts: {
+    readonly links: Uses<Links<M>, 'end' | 'endLater'>;
+    readonly proposals: Uses<Proposals<M>, 'waiters'>;
+  };
   private draining: { readonly link: LinkId; readonly reason: string } | undefined;
 
   constructor(parts: DrainingLink<M>['parts']) {
     this.parts = parts;
   }
 
+  get isWaiting(): boolean {
+    return this.draining !== undefined;
+  }
+
   begin(link: LinkId, reason: string, now: number): void {
     if (this.draining !== undefined) this.parts.links.endLater(this.draining.link, this.draining.reason);
     this.draining = { link, reason };
-    this.deadlineMs = now + drainTimeoutMs;
+    this.controlDeadlineMs = now + drainTimeoutMs;
   }
 
   /** Closes the link once it has drained or its time is up. Called once per turn. */
@@ -32,9 +40,9 @@ export class DrainingLink<M> {
     const { draining } = this;
     if (draining === undefined) return;
     const { pending, waiting } = this.parts.proposals.waiters;
-    if (pending > waiting && now < this.deadlineMs) return;
+    if (pending > waiting && now < this.controlDeadlineMs) return;
     this.draining = undefined;
-    this.deadlineMs = Number.POSITIVE_INFINITY;
+    this.controlDeadlineMs = Number.POSITIVE_INFINITY;
     this.parts.links.end(draining.link, draining.reason);
   }
 }

@@ -1,4 +1,5 @@
 import type { Forward, LinkId } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { Member } from '../member.ts';
 import { preload, preloads } from './preloading.ts';
 import type { Proposals } from './proposals.ts';
@@ -21,15 +22,15 @@ interface Loading extends ForwardedFrame {
 /** Proposes or refuses forwarded batches. They wait, in order, until `DurableState.preload` has read what their commands need. */
 export class ForwardedBatches<M> {
   private readonly member: Member<M>;
-  private readonly proposals: Proposals<M>;
-  private readonly versions: { holdsCommands(): boolean };
+  private readonly proposals: Uses<Proposals<M>, 'parts' | 'proposeForwarded'>;
+  private readonly holdsCommands: () => boolean;
   private queue: Loading[] = [];
   private isPosted = false;
 
-  constructor(proposals: Proposals<M>, versions: { holdsCommands(): boolean }) {
+  constructor(proposals: Uses<Proposals<M>, 'parts' | 'proposeForwarded'>, holdsCommands: () => boolean) {
     this.member = proposals.parts.member;
     this.proposals = proposals;
-    this.versions = versions;
+    this.holdsCommands = holdsCommands;
   }
 
   take(frame: ForwardedFrame): void {
@@ -54,11 +55,11 @@ export class ForwardedBatches<M> {
   }
 
   private forwardRefusal(bytes: number): 'E_NOT_LEADER' | 'E_NOT_READY' | 'E_TRANSFERRING' | 'E_OVERLOADED' | undefined {
-    const { member, apply } = this.proposals.parts;
+    const { member, apply, writer } = this.proposals.parts;
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
-    if (!member.leading || member.isSealing || this.versions.holdsCommands()) return 'E_NOT_READY';
+    if (!member.leading || this.holdsCommands()) return 'E_NOT_READY';
     if (member.state !== 'running') return 'E_TRANSFERRING';
-    if (member.isJournalBehind || member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
+    if (writer.isBehind || member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
     const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
     return isFull ? 'E_OVERLOADED' : undefined;
   }

@@ -1,7 +1,7 @@
 import { at, decodeText, encodeText } from '@quorate/interface';
 import type { ConsensusErrorCode, Forward, ForwardRefused, LinkId, MemberId, PrepareFailed } from '@quorate/interface';
 import { EnvelopeReader, isLeaderOnly } from '../apply/envelope.ts';
-import type { Links } from '../peers/links.ts';
+import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import { sequenceAt } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
@@ -31,7 +31,7 @@ const characterBytes = 3;
  */
 export class Forwarding<M> {
   private readonly member: Member<M>;
-  private readonly links: Links<M>;
+  private readonly links: PeerLinks;
   private reader = new EnvelopeReader();
   private dispatched: ForwardedBatch[] = [];
   private nextToken = 1;
@@ -40,7 +40,7 @@ export class Forwarding<M> {
   /** The links whose peers are shutting down, and have refused all further batches. */
   private readonly refusing = new Set<LinkId>();
 
-  constructor(member: Member<M>, links: Links<M>) {
+  constructor(member: Member<M>, links: PeerLinks) {
     this.member = member;
     this.links = links;
   }
@@ -73,7 +73,7 @@ export class Forwarding<M> {
       'log',
       { kind: 'forward', token, lengths: batch.lengths, hearsUnprepared: true },
       batch.body,
-      this.member.eraNumber,
+      this.member.protocols.eraNumber,
     );
   }
 

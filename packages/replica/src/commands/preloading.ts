@@ -21,7 +21,7 @@ export function isChecked(kind: EnvelopeKind, flags: number): boolean {
 /** Returns false if the state machine has more to read for a command. */
 export function preload<M>(parts: ProposalParts<M>, envelope: Uint8Array, flags = 0): boolean {
   if (!preloads(parts) || !isChecked(envelope[1] as EnvelopeKind, flags)) return true;
-  return parts.member.machine.preload(envelope.subarray(parts.forwarding.commandAt(envelope)));
+  return parts.member.machine.preload(envelope.subarray(parts.forwarding.commandAt(envelope)), parts.engineWatch);
 }
 
 /** Like {@link preload}, for a command of this member. It reads nothing after `untilMs`. */

@@ -1,12 +1,12 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
-import type { Apply } from '../apply/apply.ts';
+import type { AppliedState } from '../apply/applied-state.ts';
 import type { Member } from '../member.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
 
 /** Returns the command that the leader proposes in place of a caller's, or an error if `prepare` fails or a quota forbids the command. */
 export function prepareCommand<M>(
-  { member, apply, disk }: { readonly member: Member<M>; readonly apply: Apply<M>; readonly disk: DiskGuard<M> },
+  { member, apply, disk }: { readonly member: Member<M>; readonly apply: AppliedState; readonly disk: DiskGuard<M> },
   command: Uint8Array,
   stamp: Pick<Stamp, 'clusterMs' | 'wallMs'>,
 ): Uint8Array | ConsensusError {

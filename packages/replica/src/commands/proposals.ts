@@ -1,21 +1,21 @@
 import { at, ConsensusError, payloadBytes } from '@quorate/interface';
 import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareFailed } from '@quorate/interface';
 import { splitCode, textOf } from '@quorate/interface/internal';
-import type { Apply } from '../apply/apply.ts';
+import type { Ending } from '../components.ts';
+import type { EngineWatch } from '../disk-health/engine-watch.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { CommandSlab, ensureOwnBytes } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
 import { envelopeBytes, envelopeKinds, EnvelopeStamper, isLeaderOnly, principalOf, writeEnvelope } from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
-import type { Forwarding, FailedPrepare } from './forwarding.ts';
+import type { FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
 import { commandOverheadBytes } from '../memory/memory-gate.ts';
-import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { OpenRuns } from './open-runs.ts';
 import type { OpenRun } from './open-runs.ts';
 import { isChecked, preloadOwn, preloads } from './preloading.ts';
 import { keepsCode, prepareCommand } from './prepare-command.ts';
-import { refusalCodes, Refusals } from './refusals.ts';
+import { refusalCodes, type RefusalParts, Refusals } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
 import { commandIdObstacle, olderPeer } from '../versions/command-id-support.ts';
@@ -24,18 +24,21 @@ import type { Submission } from './submission.ts';
 import { waiterFlags, Waiters, waiterStates } from './waiters.ts';
 
 /** The components of the member that `Proposals` uses. */
-export interface ProposalParts<M> {
-  readonly member: Member<M>;
-  readonly apply: Apply<M>;
+export interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt'> {
   readonly clock: ClusterClock;
-  readonly forwarding: Forwarding<M>;
-  readonly disk: DiskGuard<M>;
+  /** Defined if the state is on disk. */
+  readonly engineWatch: Pick<EngineWatch<M>, 'preloaded'> | undefined;
 }
 
 /** The initial sizes of the slab and of the ring of waiters on a node, where most replicas are idle. */
 const small = { slabBytes: 1024, waiters: 8 };
 
 const memoryRetryMs = 2;
+
+/** Creates the ring of unanswered commands, which `Proposals` fills and `Apply` answers. */
+export function createWaiters<M>({ options, deliver, share }: Member<M>): Waiters {
+  return new Waiters(options.limits.inFlightCommands, deliver, share && small.waiters);
+}
 
 /**
  * Tracks the commands of this member's callers from `submit` to the reply. The commands of one turn form a batch, which a leader
@@ -67,13 +70,11 @@ export class Proposals<M> {
 
   constructor(parts: ProposalParts<M>) {
     this.parts = parts;
-    const { host, limits } = parts.member.options;
-    const first = parts.member.share === undefined ? undefined : small;
-    this.slab = new CommandSlab(first?.slabBytes);
-    this.waiters = new Waiters(limits.inFlightCommands, parts.member.deliver, first?.waiters);
+    this.slab = new CommandSlab(parts.member.share && small.slabBytes);
+    this.waiters = parts.waiters;
     this.inDoubt = new InDoubtCommands(parts.member, this.waiters);
-    this.refusals = new Refusals({ waiters: this.waiters, inDoubt: this.inDoubt, ...parts });
-    this.builder = new RunBuilder(host.crc32);
+    this.refusals = new Refusals({ inDoubt: this.inDoubt, ...parts });
+    this.builder = new RunBuilder(parts.member.options.host.crc32);
   }
 
   /** Frees the buffers that have grown with the load, and lets go of the last commands. Called between batches. */
@@ -442,5 +443,9 @@ export class Proposals<M> {
     const earliestDeadlineMs = Math.min(this.waiters.earliestDeadlineMs, this.inDoubt.deadlineMs);
     const holding = this.waiters.hasWaiting && this.holdUntilMs > now;
     return holding ? Math.min(this.holdUntilMs, earliestDeadlineMs) : earliestDeadlineMs;
+  }
+
+  giveUpAll(how: Ending): void {
+    this.refusals.giveUpAll(`this member ${how}`);
   }
 }

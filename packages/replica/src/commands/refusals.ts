@@ -1,8 +1,11 @@
 import { at } from '@quorate/interface';
 import type { ConsensusError, ConsensusErrorCode, RejectReason } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
-import type { Apply } from '../apply/apply.ts';
-import { stalledAdvice } from '../disk-stall.ts';
+import type { AppliedState } from '../apply/applied-state.ts';
+import type { Uses } from '../components.ts';
+import { stalledAdvice } from '../disk-health/disk-health.ts';
+import type { JournalWriter } from '../journal-writer.ts';
+import type { Links } from '../peers/links.ts';
 import type { InDoubtCommands } from './in-doubt-commands.ts';
 import type { Forwarding } from './forwarding.ts';
 import { LoadLimit } from './load-limit.ts';
@@ -15,10 +18,24 @@ import type { Waiters } from './waiters.ts';
 /** The components of the member that `Refusals` uses. */
 export interface RefusalParts<M> {
   readonly member: Member<M>;
-  readonly apply: Apply<M>;
-  readonly forwarding: Forwarding<M>;
+  readonly apply: AppliedState;
+  readonly forwarding: Uses<
+    Forwarding<M>,
+    | 'leaderLink'
+    | 'hasRoom'
+    | 'send'
+    | 'forget'
+    | 'dropReader'
+    | 'trim'
+    | 'refuse'
+    | 'reportPrepareFailures'
+    | 'eachPrepareFailure'
+    | 'commandAt'
+  >;
   readonly disk: DiskGuard<M>;
   readonly waiters: Waiters;
+  readonly writer: Uses<JournalWriter<M>, 'isBehind'>;
+  readonly links: Uses<Links<M>, 'causes'>;
   readonly inDoubt: InDoubtCommands<M>;
 }
 
@@ -74,15 +91,15 @@ export class Refusals<M> {
   refuseNew(bytes: number, urgent: boolean): ConsensusError | undefined {
     const { member, apply, waiters } = this.parts;
     const { limits } = member.options;
-    if (member.state !== 'running')
-      return this.refuse(member.notRunningCode, `this member is ${member.state}. Ask another member.`);
-    if (member.diskStall.isStalled) return this.refuse('E_NO_LEADER', stalledAdvice);
+    const notRunning = member.notRunning();
+    if (notRunning !== undefined) return this.refuse(notRunning.code, textOf(notRunning));
+    if (member.diskHealth.isStalled) return this.refuse('E_NO_LEADER', stalledAdvice);
     if (bytes > limits.commandBytes)
       return this.refuse('E_TOO_LARGE', `the command has ${bytes} bytes, but the limit is ${limits.commandBytes}. Split it.`);
     // A leader asks later, when the state machine can tell it what the command does.
     const noRoom = member.leading ? undefined : this.parts.disk.refusal(bytes, urgent ? false : undefined);
     if (noRoom !== undefined) return noRoom;
-    const full = waiters.full || waiters.bytes + bytes > limits.inFlightBytes || (member.leading && member.isJournalBehind);
+    const full = waiters.full || waiters.bytes + bytes > limits.inFlightBytes || (member.leading && this.parts.writer.isBehind);
     const fits = !full && (urgent || this.hasCapacity) && apply.unapplied <= limits.unappliedEntries;
     if (fits && member.share?.commands.take(bytes + commandOverheadBytes, urgent) !== false) return undefined;
     member.counters.overloaded += 1;
@@ -175,7 +192,7 @@ export class Refusals<M> {
     member.counters.timedOut += 1;
     if (waiters.isWaiting(sequence) && !waiters.isUnknown(sequence)) {
       const code = stopped ? 'E_STOPPED' : member.role?.leader === undefined ? 'E_NO_LEADER' : 'E_TIMEOUT';
-      const text = `${why} before a leader accepted the command. ${stopped ? 'Try again.' : member.noLeaderAdvice()}`;
+      const text = `${why} before a leader accepted the command. ${stopped ? 'Try again.' : this.parts.links.causes.advice()}`;
       this.end(sequence, member.error(code, text, 'not-applied'));
       return;
     }

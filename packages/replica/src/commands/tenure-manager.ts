@@ -1,8 +1,9 @@
 import { checkBytes, checkCallback, checkMilliseconds } from '@quorate/interface';
 import type { ConsensusError, Tenure } from '@quorate/interface';
-import type { Apply } from '../apply/apply.ts';
+import type { AppliedState } from '../apply/applied-state.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { tenureBody } from '../apply/fencing-tokens.ts';
+import type { Uses } from '../components.ts';
 import type { Member } from '../member.ts';
 import type { CancelSignal } from '../abort-listeners.ts';
 import type { TenureListener } from '../replica-hooks.ts';
@@ -36,8 +37,8 @@ interface RunningTenure {
  */
 export class TenureManager<M> implements ReplySink {
   private readonly member: Member<M>;
-  private readonly apply: Apply<M>;
-  private readonly proposals: Proposals<M>;
+  private readonly apply: AppliedState;
+  private readonly proposals: Uses<Proposals<M>, 'submit'>;
   private readonly listeners = new Set<TenureListener>();
   /** The number of the tenure to which the commands with each signal belong. */
   private fences: WeakMap<CancelSignal, number> | undefined;
@@ -49,7 +50,7 @@ export class TenureManager<M> implements ReplySink {
   private retry: { cancel(): void } | undefined;
   private running: RunningTenure | undefined;
 
-  constructor(member: Member<M>, apply: Apply<M>, proposals: Proposals<M>) {
+  constructor(member: Member<M>, apply: AppliedState, proposals: Uses<Proposals<M>, 'submit'>) {
     this.member = member;
     this.apply = apply;
     this.proposals = proposals;
@@ -110,14 +111,14 @@ export class TenureManager<M> implements ReplySink {
   }
 
   /** Ends the tenure. Called when this member loses leadership or stops. */
-  end(): void {
+  stop(): void {
     this.isSettled = false;
     if (!this.wanted) return;
     this.wanted = false;
     this.attempt += 1;
     this.retry?.cancel();
     this.retry = undefined;
-    this.stop();
+    this.stopTasks();
   }
 
   /** Called when any `beginTenure` command is applied. If this member proposed it, a call of `answer` follows. */
@@ -125,7 +126,7 @@ export class TenureManager<M> implements ReplySink {
     if (this.running === undefined) return;
     // A `beginTenure` that we proposed and gave up on was applied after all. It supersedes the running tenure, so begin a new
     // one.
-    this.stop();
+    this.stopTasks();
     this.propose();
   }
 
@@ -220,7 +221,7 @@ export class TenureManager<M> implements ReplySink {
     if (!member.machine.duties(tenure)) stop();
   }
 
-  private stop(): void {
+  private stopTasks(): void {
     const { running } = this;
     if (running === undefined) return;
     this.running = undefined;

@@ -1,19 +1,11 @@
 import { at, emptyRecovered, invariant } from '@quorate/interface';
-import type { Core, Failure, JournalBatch, SnapshotMeta } from '@quorate/interface';
+import type { Failure, JournalBatch, SnapshotMeta } from '@quorate/interface';
 import { MemberStop } from '../member-stop.ts';
 import type { EraParts } from './era-parts.ts';
 import { eraGap } from './era.ts';
 import type { Era } from './era.ts';
 import type { Protocol } from './protocols.ts';
 import { wrapHardState } from './stored-era.ts';
-
-/** What only the main loop can do when one core takes the place of another. */
-export interface CoreSwap<M> {
-  /** Gives up the role, and passes no further input to the core. */
-  retireCore(): void;
-  /** Starts the numbering of writes again, and adopts the role of the core that `create` installs. */
-  replaceCore(create: () => Core<M>): void;
-}
 
 interface Step<M> {
   readonly era: Era;
@@ -33,22 +25,26 @@ interface Step<M> {
  * member that can supply that state, or can still run the old protocol.
  */
 export class Conversion<M> {
-  /** Called once the new core runs. */
-  onConverted: () => void = () => {};
   /** Set while the new core waits for a downloaded state to be restored. */
-  onRestored: (() => void) | undefined;
+  private onRestored: (() => void) | undefined;
   private readonly parts: EraParts<M>;
-  private readonly swap: CoreSwap<M>;
+  private readonly onConverted: () => void;
   private step: Step<M> | undefined;
   private isUnbound = false;
 
-  constructor(parts: EraParts<M>, swap: CoreSwap<M>) {
+  /** `onConverted` is called once the new core runs. */
+  constructor(parts: EraParts<M>, onConverted: () => void) {
     this.parts = parts;
-    this.swap = swap;
+    this.onConverted = onConverted;
   }
 
   get isActive(): boolean {
     return this.step !== undefined;
+  }
+
+  /** Called after a snapshot has replaced the state. */
+  restored(): void {
+    this.onRestored?.();
   }
 
   /** Makes older releases refuse the storage, which would take the new hard state for damage. */
@@ -66,7 +62,7 @@ export class Conversion<M> {
 
   begin(era: Era, snapshot?: SnapshotMeta): void {
     const { member } = this.parts;
-    if (this.step !== undefined || era.number <= member.eraNumber) return;
+    if (this.step !== undefined || era.number <= member.protocols.eraNumber) return;
     const step: Step<M> = { era, snapshot, wasLeader: member.leading, lingerUntilMs: member.now() + member.options.graceMs };
     this.step = step;
     member.protocols.require(era, (protocol) =>
@@ -84,7 +80,7 @@ export class Conversion<M> {
     const { step } = this;
     if (step?.protocol === undefined || member.isBetweenCores || member.needsDrain || apply.paused) return;
     // The leader converts last, because a follower that has not learned of the commit would need a snapshot.
-    const isAwaited = (peer: number): boolean => links.eraOf(peer) === member.eraNumber;
+    const isAwaited = (peer: number): boolean => links.eraOf(peer) === member.protocols.eraNumber;
     if (member.leading && now < step.lingerUntilMs && links.peers().some(isAwaited)) return;
     this.write(step, step.protocol);
   }
@@ -101,9 +97,9 @@ export class Conversion<M> {
     invariant(base !== undefined && commit > apply.applied, 'an era begins after everything that was applied');
     pull.cancel();
     proposals.endEra(snapshot === undefined);
-    this.swap.retireCore();
-    apply.paused = snapshot !== undefined;
-    writer.era = era;
+    this.parts.driver.retireCore();
+    if (snapshot !== undefined) apply.awaitSnapshot(snapshot.index);
+    writer.enter(era);
     const { hardState } = base;
     const batch: JournalBatch = {
       entries: [],
@@ -126,9 +122,9 @@ export class Conversion<M> {
   private start({ era, wasLeader }: Step<M>, protocol: Protocol<M>, stored: Partial<typeof emptyRecovered>): void {
     const { member, startup, links, reads, membership, apply } = this.parts;
     this.step = this.onRestored = undefined;
-    member.log('info', `the protocol has changed from ${member.options.core.protocol} to ${era.protocol}`);
-    member.enter(era, protocol);
-    this.swap.replaceCore(() => startup.createCore({ ...emptyRecovered, ...stored }));
+    member.log('info', `the protocol has changed from ${member.protocols.core.protocol} to ${era.protocol}`);
+    member.protocols.enter(era, protocol);
+    this.parts.driver.replaceCore(() => startup.createCore({ ...emptyRecovered, ...stored }));
     membership.dropUnapplied();
     member.roster.adopt(era.config);
     member.roster.adoptApplied(apply.applied);

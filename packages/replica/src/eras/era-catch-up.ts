@@ -36,7 +36,7 @@ export class EraCatchUp<M> {
   /** Called about ten times per election timeout. */
   poll(): void {
     const { member, links } = this.parts;
-    const ahead = links.peers().filter((peer) => (links.eraOf(peer) ?? 0) > member.eraNumber);
+    const ahead = links.peers().filter((peer) => (links.eraOf(peer) ?? 0) > member.protocols.eraNumber);
     if (ahead.length === 0) this.polls = 0;
     // The first polls are left to the old leader, whose news of the seal saves the snapshot.
     if (ahead.length === 0 || !this.isIdle || ++this.polls % 3 !== 0) return;
@@ -52,7 +52,7 @@ export class EraCatchUp<M> {
 
   asked(peer: MemberId): void {
     const { member, snapshots, apply } = this.parts;
-    const { era } = member;
+    const { era } = member.protocols;
     if (era === undefined || member.isBetweenCores || this.served.has(peer) || member.now() < this.retryAtMs) return;
     // A core may not work from a configuration that lacks its own member.
     const listsPeer = (meta: Pick<SnapshotMeta, 'configs'> | undefined): boolean =>
@@ -64,7 +64,8 @@ export class EraCatchUp<M> {
         this.served.delete(peer);
         // A failed snapshot has been logged, and the peer asks again.
         if (error !== undefined) this.retryAtMs = member.now() + failedSnapshotMs;
-        if (error !== undefined || member.era !== era || member.isBetweenCores || snapshots.current === undefined) return;
+        if (error !== undefined || member.protocols.era !== era || member.isBetweenCores || snapshots.current === undefined)
+          return;
         const { core, ...meta } = snapshots.current;
         this.send(peer, { do: 'offer', era, meta, core: [...core] });
       }),
@@ -73,9 +74,10 @@ export class EraCatchUp<M> {
 
   offered(peer: MemberId, era: Era, meta: SnapshotMeta): void {
     const { member, pull } = this.parts;
-    if (era.number <= member.eraNumber) return;
+    if (era.number <= member.protocols.eraNumber) return;
     member.protocols.require(era, () => {
-      if (this.isIdle && era.number > member.eraNumber) pull.receive(peer, meta, (stored) => this.conversion.begin(era, stored));
+      if (this.isIdle && era.number > member.protocols.eraNumber)
+        pull.receive(peer, meta, (stored) => this.conversion.begin(era, stored));
     });
   }
 }

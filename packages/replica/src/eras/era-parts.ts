@@ -1,9 +1,12 @@
+import type { AppliedState } from '../apply/applied-state.ts';
 import type { Apply } from '../apply/apply.ts';
 import type { Proposals } from '../commands/proposals.ts';
+import type { Uses } from '../components.ts';
+import type { CoreDriver } from '../core-driver.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Member } from '../member.ts';
 import type { Membership } from '../membership/membership.ts';
-import type { Links } from '../peers/links.ts';
+import type { Links, PeerLinks } from '../peers/links.ts';
 import type { Reads } from '../reads/reads.ts';
 import type { SnapshotPull } from '../snapshots/snapshot-pull.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
@@ -11,14 +14,15 @@ import type { Startup } from '../startup.ts';
 
 /** The components of the member that a change of protocol uses. */
 export interface EraParts<M> {
-  readonly apply: Apply<M>;
-  readonly proposals: Proposals<M>;
-  readonly writer: JournalWriter<M>;
+  readonly apply: AppliedState & Uses<Apply<M>, 'seal' | 'paused' | 'awaitSnapshot' | 'passSeal'>;
+  readonly proposals: Uses<Proposals<M>, 'proposeOwn' | 'endEra'>;
+  readonly writer: Uses<JournalWriter<M>, 'enter' | 'appendOwn'>;
   readonly member: Member<M>;
-  readonly membership: Membership<M>;
-  readonly links: Links<M>;
-  readonly reads: Reads<M>;
-  readonly pull: SnapshotPull<M>;
-  readonly snapshots: Snapshots<M>;
-  readonly startup: Startup<M>;
+  readonly membership: Uses<Membership<M>, 'dropUnapplied'>;
+  readonly links: PeerLinks & Uses<Links<M>, 'causes' | 'attachAll' | 'eraOf'>;
+  readonly reads: Uses<Reads<M>, 'confirm' | 'repeatAll'>;
+  readonly pull: Uses<SnapshotPull<M>, 'meta' | 'receive' | 'cancel'>;
+  readonly snapshots: Uses<Snapshots<M>, 'current' | 'guard' | 'calls' | 'skip' | 'adopt'>;
+  readonly startup: Uses<Startup<M>, 'createCore'>;
+  readonly driver: Uses<CoreDriver<M>, 'retireCore' | 'replaceCore'>;
 }

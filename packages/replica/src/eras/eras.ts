@@ -3,7 +3,6 @@ import type { Refusal } from '../membership/plan-change.ts';
 import type { ProtocolChange } from '../replica-hooks.ts';
 import type { EraParts } from './era-parts.ts';
 import { Conversion } from './conversion.ts';
-import type { CoreSwap } from './conversion.ts';
 import { EraCatchUp } from './era-catch-up.ts';
 import { decodeEraMessage } from './era-messages.ts';
 import type { ChangeRequest, EraMessage, SendEra } from './era-messages.ts';
@@ -14,46 +13,46 @@ import { Sealing } from './sealing.ts';
 /** Coordinates the changes of protocol on one member. docs/internals/protocol-change.md describes the steps, and why they are safe. */
 export class Eras<M> {
   /** The time of the next poll, or Infinity if nothing is in progress and all connected peers are in this member's era. */
-  deadlineMs: number = Number.POSITIVE_INFINITY;
+  controlDeadlineMs: number = Number.POSITIVE_INFINITY;
   readonly conversion: Conversion<M>;
   private readonly parts: EraParts<M>;
-  private readonly sealing: Sealing<M>;
+  readonly sealing: Readonly<Sealing<M>>;
   private readonly catchUp: EraCatchUp<M>;
   private readonly pollMs: number;
   private call: ProtocolCall<M> | undefined;
   private isConfirming = false;
   private lastToken = 0;
 
-  constructor(parts: EraParts<M>, swap: CoreSwap<M>) {
+  constructor(parts: EraParts<M>) {
     this.parts = parts;
     this.pollMs = Math.max(50, parts.member.options.graceMs / 10);
     this.sealing = new Sealing(parts);
-    this.conversion = new Conversion(parts, swap);
-    this.catchUp = new EraCatchUp(parts, this.conversion, this.send);
-    this.conversion.onConverted = () => {
+    this.conversion = new Conversion(parts, () => {
       for (const peer of parts.links.peers()) this.announce(peer);
       this.call?.converted();
-    };
+    });
+    this.catchUp = new EraCatchUp(parts, this.conversion, this.send);
   }
 
   private readonly send: SendEra = (to, message) => {
     const { member, links } = this.parts;
     const link = links.linkOf(to);
     if (to === member.options.self) member.post(() => this.handle(to, message));
-    else if (link !== undefined) links.sendRuntime(link, 'control', { kind: 'era' }, [encodeJson(message)], member.eraNumber);
+    else if (link !== undefined)
+      links.sendRuntime(link, 'control', { kind: 'era' }, [encodeJson(message)], member.protocols.eraNumber);
   };
 
   /** Tells a peer of this member's era. A member that hears nothing assumes era 0. */
   announce(peer: MemberId): void {
     const { member, links } = this.parts;
-    if (member.era !== undefined) this.send(peer, { do: 'announce', yours: links.eraOf(peer) ?? 0 });
+    if (member.protocols.era !== undefined) this.send(peer, { do: 'announce', yours: links.eraOf(peer) ?? 0 });
   }
 
   begin(change: ProtocolChange, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void {
     const { parts, send } = this;
     const { member } = parts;
-    if (member.state !== 'running')
-      return done(member.error(member.notRunningCode, `this member is ${member.state}. Ask another member.`, 'not-applied'));
+    const notRunning = member.notRunning();
+    if (notRunning !== undefined) return done(notRunning);
     if (this.call?.isOver === false)
       return done(member.error('E_CHANGE_IN_PROGRESS', 'another change of protocol is in progress. Wait for it.', 'not-applied'));
     this.call = new ProtocolCall(
@@ -74,7 +73,7 @@ export class Eras<M> {
   private handle(peer: MemberId, message: EraMessage): void {
     switch (message.do) {
       case 'announce':
-        return message.yours < this.parts.member.eraNumber ? this.announce(peer) : undefined;
+        return message.yours < this.parts.member.protocols.eraNumber ? this.announce(peer) : undefined;
       case 'reply':
         return this.call?.replied(peer, message.token, message.refusal);
       case 'ask':
@@ -111,22 +110,27 @@ export class Eras<M> {
     });
   }
 
-  /** Called after the core's effects, in every turn while `deadlineMs` is finite. */
+  /** Called after the core's effects, in every turn while `controlDeadlineMs` is finite. */
   proceed(now: number): void {
     const { member, links } = this.parts;
     if (member.core === undefined || member.state === 'starting') return;
-    const isPoll = now >= this.deadlineMs;
+    const isPoll = now >= this.controlDeadlineMs;
     this.conversion.proceed(now);
     const isSealing = this.sealing.proceed(now);
     this.call?.proceed(now, isPoll);
     if (this.call?.isOver === true) this.call = undefined;
     this.confirm();
-    const differing = links.peers().filter((peer) => links.eraOf(peer) !== member.eraNumber);
+    const differing = links.peers().filter((peer) => links.eraOf(peer) !== member.protocols.eraNumber);
     if (isPoll || differing.length === 0) this.catchUp.poll();
     if (isPoll) for (const peer of differing) this.announce(peer);
     const isBusy = isSealing || this.conversion.isActive || this.call !== undefined || differing.length > 0;
-    if (isPoll || !isBusy) this.deadlineMs = Number.POSITIVE_INFINITY;
-    if (isBusy) this.deadlineMs = Math.min(this.deadlineMs, now + this.pollMs, this.call?.deadlineMs ?? Number.POSITIVE_INFINITY);
+    if (isPoll || !isBusy) this.controlDeadlineMs = Number.POSITIVE_INFINITY;
+    if (isBusy)
+      this.controlDeadlineMs = Math.min(
+        this.controlDeadlineMs,
+        now + this.pollMs,
+        this.call?.deadlineMs ?? Number.POSITIVE_INFINITY,
+      );
   }
 
   private confirm(): void {
@@ -144,5 +148,9 @@ export class Eras<M> {
 
   giveUpAll(): void {
     this.call?.end({ code: 'E_STOPPED', text: 'this member has stopped. Ask another member.' });
+  }
+
+  get isWaiting(): boolean {
+    return Number.isFinite(this.controlDeadlineMs);
   }
 }

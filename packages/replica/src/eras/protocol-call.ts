@@ -56,7 +56,7 @@ export class ProtocolCall<M> {
   }
 
   converted(): void {
-    this.hasChanged ||= this.setting.parts.member.options.core.protocol === this.change.to;
+    this.hasChanged ||= this.setting.parts.member.protocols.core.protocol === this.change.to;
     this.isConfirmed = false;
     this.round = this.obstacle = undefined;
   }
@@ -68,7 +68,7 @@ export class ProtocolCall<M> {
     if (change.isCanceled?.() === true) return this.end({ code: 'E_ABORTED', text: 'the caller stopped waiting.' });
     if (now >= this.deadlineMs) return this.end(this.obstacle ?? this.timeout());
     if (this.isOver || !this.isConfirmed || target === undefined || apply.seal !== undefined || member.isBetweenCores) return;
-    if (this.hasChanged || member.options.core.protocol === change.to) return this.end(undefined);
+    if (this.hasChanged || member.protocols.core.protocol === change.to) return this.end(undefined);
     const refusal = this.refusal(target);
     if (refusal !== undefined) {
       // A member that returns may have other options, so the check starts again.
@@ -78,7 +78,14 @@ export class ProtocolCall<M> {
     const { protocol, formatVersion, quorumSizes } = target;
     const configId = member.roster.config.id;
     if (round?.request.configId !== configId)
-      this.begin('check', { protocol, formatVersion, quorumSizes, era: member.eraNumber, configId, applied: apply.applied });
+      this.begin('check', {
+        protocol,
+        formatVersion,
+        quorumSizes,
+        era: member.protocols.eraNumber,
+        configId,
+        applied: apply.applied,
+      });
     else if (!this.needed().some((id) => round.waiting.has(id)))
       this.begin(round.step === 'check' ? 'prepare' : 'seal', round.request);
     else if (isPoll) this.ask(round);
@@ -128,7 +135,7 @@ export class ProtocolCall<M> {
   }
 
   private refusal(target: CoreKind<M>): Refusal | undefined {
-    const { roster, options } = this.setting.parts.member;
+    const { roster, options, protocols } = this.setting.parts.member;
     const { config, presences } = roster;
     const all = config.members.map(({ id }) => id);
     const unknown = this.change.without?.find((name) => all.every((id) => memberName(config, id) !== name));
@@ -147,7 +154,7 @@ export class ProtocolCall<M> {
         text: `a change of protocol needs every member, but ${options.name} is not connected to ${missing}. Start what is missing, or name it in the option "without".`,
       };
     // A leader records the initial configuration by itself, which must not happen after the seal.
-    if (isChanging(config) || (config.id === 0 && options.core.abilities.reconfigure)) return this.changeInProgress();
+    if (isChanging(config) || (config.id === 0 && protocols.core.abilities.reconfigure)) return this.changeInProgress();
     if (hasQuorum(target, config.voters, (id) => needed.includes(id))) return undefined;
     const absent = config.voters.filter((id) => !needed.includes(id));
     return {
@@ -182,7 +189,7 @@ export class ProtocolCall<M> {
       return { code: 'E_UNAVAILABLE', text: `no answer came from ${this.namesOf(round.waiting)}. Try again.` };
     return {
       code: 'E_NO_LEADER',
-      text: `no leader with a quorum could be reached. ${this.setting.parts.member.noLeaderAdvice()}`,
+      text: `no leader with a quorum could be reached. ${this.setting.parts.links.causes.advice()}`,
     };
   }
 }

@@ -1,5 +1,5 @@
-import { failure, isFailure } from '@quorate/interface';
-import type { CoreKind, Failure, MessageCodec, QuorumSizes } from '@quorate/interface';
+import { failure, invariant, isFailure } from '@quorate/interface';
+import type { CoreKind, Failure, Identity, MessageCodec, QuorumSizes } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import { preferenceProblems } from '../membership/announced-options.ts';
@@ -7,6 +7,7 @@ import type { Refusal } from '../membership/plan-change.ts';
 import { coreProblems } from '../replica-options.ts';
 import type { Target } from './era-messages.ts';
 import type { ResolvedOptions } from '../replica-options.ts';
+import type { Era } from './era.ts';
 
 /** A core with the codec of its messages. */
 export interface Protocol<M> {
@@ -16,19 +17,33 @@ export interface Protocol<M> {
 
 /** The part of a member that loading needs. */
 interface Owner<M> {
-  readonly options: ResolvedOptions<M>;
+  readonly options: Omit<ResolvedOptions<M>, 'core' | 'codec'>;
+  amendIdentity(fields: Partial<Identity>): void;
   post(task: () => void): void;
 }
 
-/** The protocols that a member can run. Each is loaded when it is first needed, and every callback runs inside a turn. */
+/** The protocol that a member runs, and the others that it can run. Each is loaded when it is first needed, and every callback runs inside a turn. */
 export class Protocols<M> {
+  /** Undefined until the cluster has changed its protocol. */
+  era: Era | undefined;
+  eraNumber = 0;
+  core: CoreKind<M>;
+  codec: MessageCodec<M>;
   private readonly member: Owner<M>;
   private readonly loaded: Protocol<M>[];
 
-  constructor(member: Owner<M>) {
-    const { core, codec } = member.options;
+  constructor(member: Owner<M>, { core, codec }: Protocol<M>) {
     this.member = member;
+    this.core = core;
+    this.codec = codec;
     this.loaded = [{ core, codec }];
+  }
+
+  /** Makes a protocol the one that all components see. */
+  enter(era: Era | undefined, { core, codec }: Protocol<M>): void {
+    invariant((era?.number ?? 0) >= this.eraNumber, 'a member never returns to an earlier era');
+    [this.era, this.eraNumber, this.core, this.codec] = [era, era?.number ?? 0, core, codec];
+    if (era !== undefined) this.member.amendIdentity({ protocol: core.protocol });
   }
 
   /** Finds a protocol, or says why this member cannot run it. */

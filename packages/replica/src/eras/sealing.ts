@@ -24,6 +24,8 @@ interface Attempt<M> {
  * for the next index. Everything before a valid seal is therefore what the leader has checked, whichever leader commits the seal.
  */
 export class Sealing<M> {
+  /** True while this leader holds back new work, in order to end its era. */
+  isActive = false;
   private readonly parts: EraParts<M>;
   private attempt: Attempt<M> | undefined;
 
@@ -41,9 +43,9 @@ export class Sealing<M> {
   proceed(now: number): boolean {
     const { member } = this.parts;
     if (this.attempt !== undefined && !this.advance(this.attempt, now)) this.attempt = undefined;
-    if (member.isSealing && this.attempt === undefined) member.request();
-    member.isSealing = this.attempt !== undefined;
-    return member.isSealing;
+    if (this.isActive && this.attempt === undefined) member.request();
+    this.isActive = this.attempt !== undefined;
+    return this.isActive;
   }
 
   private advance(attempt: Attempt<M>, now: number): boolean {
@@ -53,7 +55,8 @@ export class Sealing<M> {
     if (core === undefined || role?.role !== 'leader' || !sameEpoch(role.epoch, attempt.epoch)) return false;
     // Apply stops before a valid seal, so it reaches this index only if the core has put the seal elsewhere.
     if (attempt.index !== undefined) return apply.applied < attempt.index;
-    const isCurrent = request.era === member.eraNumber && request.configId === roster.config.id && !isChanging(roster.config);
+    const isCurrent =
+      request.era === member.protocols.eraNumber && request.configId === roster.config.id && !isChanging(roster.config);
     if (!isCurrent || !role.ready || !role.settled || now >= attempt.untilMs || member.state !== 'running') return false;
     const { last, config } = core.status();
     if (last > apply.applied) return true;

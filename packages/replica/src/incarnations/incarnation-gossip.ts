@@ -1,5 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { KnownIncarnations, MemberId, RuntimeMessage } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import { compareHistories } from './compare-incarnations.ts';
 import { isPlausible } from './incarnation-handshake.ts';
@@ -19,15 +20,19 @@ const intervalMs = 1000;
  */
 export class IncarnationGossip<M> {
   private readonly member: Member<M>;
-  private readonly admission: PeerAdmission<M>;
-  private readonly tracker: IncarnationTracker<M>;
+  private readonly admission: Uses<PeerAdmission<M>, 'config'>;
+  private readonly tracker: Readonly<IncarnationTracker<M>>;
   private readonly broadcast: (message: RuntimeMessage) => void;
   private sentChanges = 0;
   private sentSequence = 0;
   private dueMs = 0;
 
   constructor(
-    { member, admission, tracker }: { member: Member<M>; admission: PeerAdmission<M>; tracker: IncarnationTracker<M> },
+    {
+      member,
+      admission,
+      tracker,
+    }: { member: Member<M>; admission: Uses<PeerAdmission<M>, 'config'>; tracker: Readonly<IncarnationTracker<M>> },
     broadcast: (message: RuntimeMessage) => void,
   ) {
     this.member = member;

@@ -1,9 +1,10 @@
 import { failure, frameTypes, parseFrame } from '@quorate/interface';
 import type { KnownIncarnations, LinkId, MemberId, IncarnationHistory, RuntimeMessage } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import { judge } from './compare-incarnations.ts';
 import type { IncarnationTracker } from './incarnation-tracker.ts';
-import { staleDataText, historySplitText, divergedPeerText, stalePeerText, missingIncarnationText } from './error-texts.ts';
+import { staleDataText, historySplitText, divergedPeerText, stalePeerText } from './error-texts.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 
@@ -44,26 +45,33 @@ export interface HandshakeLinks {
  * passed. That gives any member that knows of a newer directory the chance to object.
  */
 export class IncarnationHandshake<M> {
+  /** True once all peers have reported or `graceMs` has passed. Only then does the member take part. */
+  staleCheckDone = false;
   private readonly member: Member<M>;
-  private readonly admission: PeerAdmission<M>;
-  private readonly tracker: IncarnationTracker<M>;
+  private readonly admission: Uses<PeerAdmission<M>, 'config' | 'keepsLives'>;
+  private readonly tracker: Readonly<IncarnationTracker<M>>;
   private readonly links: HandshakeLinks;
   private readonly open = new Map<LinkId, PendingHandshake>();
   private readonly met = new Set<MemberId>();
   private graceEndsMs = Number.POSITIVE_INFINITY;
 
-  constructor(parts: { member: Member<M>; admission: PeerAdmission<M>; tracker: IncarnationTracker<M> }, links: HandshakeLinks) {
+  constructor(
+    parts: {
+      member: Member<M>;
+      admission: Uses<PeerAdmission<M>, 'config' | 'keepsLives'>;
+      tracker: Readonly<IncarnationTracker<M>>;
+    },
+    links: HandshakeLinks,
+  ) {
     this.member = parts.member;
     this.admission = parts.admission;
     this.tracker = parts.tracker;
     this.links = links;
-    // Resend the histories to peers that were not accepted yet, because the verdict depends on whether this incarnation took part
-    // in a commit.
-    this.tracker.onWorked = () => {
-      for (const handshake of this.open.values()) if (!handshake.isAccepted) this.sendReport(handshake);
-    };
-    this.tracker.onMissing = (peer, { incarnation }) =>
-      this.member.log('error', missingIncarnationText(this.admission.config, peer, incarnation), peer);
+  }
+
+  /** Resends the histories to peers that were not accepted yet, because the verdict depends on whether this incarnation took part in a commit. */
+  worked(): void {
+    for (const handshake of this.open.values()) if (!handshake.isAccepted) this.sendReport(handshake);
   }
 
   /** Begins the startup check for a stale data directory. Called once the transport has started. */
@@ -145,7 +153,7 @@ export class IncarnationHandshake<M> {
   }
 
   private agree(handshake: PendingHandshake): void {
-    if (!this.member.staleCheckDone || !handshake.isAccepted) return;
+    if (!this.staleCheckDone || !handshake.isAccepted) return;
     for (const history of handshake.theirs ?? []) if (history.member === handshake.peer) this.tracker.reportMissing(history);
     if (handshake.agreed) return;
     this.tracker.recordCurrent(() => {
@@ -177,21 +185,21 @@ export class IncarnationHandshake<M> {
 
   /** Resends overdue handshake messages, and ends the startup check when it is complete. Called once per turn. */
   proceed(now: number): void {
-    if (this.open.size === 0 && this.member.staleCheckDone) return;
+    if (this.open.size === 0 && this.staleCheckDone) return;
     for (const handshake of this.open.values()) if (now >= handshake.resendAtMs) this.sendReport(handshake);
     const { member, admission, met } = this;
-    if (member.staleCheckDone || this.graceEndsMs === Number.POSITIVE_INFINITY) return;
+    if (this.staleCheckDone || this.graceEndsMs === Number.POSITIVE_INFINITY) return;
     const hasMetAll = admission.config.members.every(({ id }) => id === member.options.self || met.has(id));
     if (hasMetAll || now >= this.graceEndsMs) this.endStaleCheck();
   }
 
   private endStaleCheck(): void {
-    this.member.staleCheckDone = true;
+    this.staleCheckDone = true;
     for (const handshake of this.open.values()) this.agree(handshake);
   }
 
   nextDeadlineMs(): number {
-    let next = this.member.staleCheckDone ? Number.POSITIVE_INFINITY : this.graceEndsMs;
+    let next = this.staleCheckDone ? Number.POSITIVE_INFINITY : this.graceEndsMs;
     if (this.open.size > 0) for (const { resendAtMs } of this.open.values()) next = Math.min(next, resendAtMs);
     return next;
   }

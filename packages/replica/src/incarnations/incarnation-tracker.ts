@@ -14,6 +14,7 @@ import type {
 import { compareHistories, missingIncarnations } from './compare-incarnations.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
+import { missingIncarnationText } from './error-texts.ts';
 
 /**
  * The maximum length of this member's history, so that a crash loop does not fill the disk. Older incarnations can no longer be
@@ -22,6 +23,13 @@ import type { Member } from '../member.ts';
 const maxIncarnations = 32;
 
 const noProgress: readonly IncarnationProgress[] = [];
+
+interface TrackerEvents {
+  /** Called when this incarnation first takes part in a commit, which gives it more weight in comparisons. */
+  worked(): void;
+  /** Called when a connected peer turns out to have a later incarnation than the one on the link. */
+  superseded(peer: MemberId): void;
+}
 
 /** The known incarnations of another member. Only `newest` changes, with each durability mark from that member. */
 interface PeerHistory {
@@ -38,18 +46,10 @@ interface PeerHistory {
 export class IncarnationTracker<M> {
   /** False if tracking is off, because the storage does not support it or the transport may lose messages. */
   isEnabled = false;
-  /** Called when this incarnation first takes part in a commit, which gives it more weight in comparisons. */
-  onWorked: () => void = () => {};
-  /**
-   * Called when a connected peer turns out to have a later incarnation than the one on the link. The process on the link is then
-   * dead, or runs on a stale directory.
-   */
-  onSuperseded: (peer: MemberId) => void = () => {};
-  /** Called once for each known incarnation of a peer that the peer's current data directory lacks. */
-  onMissing: (member: MemberId, start: Incarnation) => void = () => {};
   /** Incremented whenever the history of another member changes. */
   changes = 0;
   private readonly member: Member<M>;
+  private readonly events: TrackerEvents;
   private since = 0;
   private past: readonly Incarnation[] = [];
   private current: Omit<Incarnation, 'held'> = { incarnation: 0, id: 0, worked: false };
@@ -72,8 +72,9 @@ export class IncarnationTracker<M> {
   private writing = false;
   private waiting: (() => void)[] = [];
 
-  constructor(member: Member<M>) {
+  constructor(member: Member<M>, events: TrackerEvents) {
     this.member = member;
+    this.events = events;
   }
 
   /**
@@ -198,7 +199,7 @@ export class IncarnationTracker<M> {
       const key = `${member}/${missing.id}`;
       if (this.missing.has(key)) continue;
       this.missing.add(key);
-      this.onMissing(member, missing);
+      this.member.log('error', missingIncarnationText(this.member.roster.config, member, missing.incarnation), member);
     }
   }
 
@@ -267,7 +268,7 @@ export class IncarnationTracker<M> {
       this.others.set(member, { since, past: lives.slice(0, -1), newest: { ...newest } });
       if (newest.worked) this.noteUnwritten(member);
       this.changes += 1;
-      if (this.linked.has(member) && this.linked.get(member) !== newest.id) this.onSuperseded(member);
+      if (this.linked.has(member) && this.linked.get(member) !== newest.id) this.events.superseded(member);
     }
     if (isNew) this.write(() => {});
   }
@@ -292,7 +293,7 @@ export class IncarnationTracker<M> {
     if (!this.current.worked) {
       this.current = { ...this.current, worked: true };
       this.noteUnwritten(this.member.options.self);
-      this.onWorked();
+      this.events.worked();
     }
     // In memory, a peer counts as having `worked` only once its journal has grown. A restart loses that detail, and assumes that
     // it has.

@@ -17,7 +17,9 @@ const minTakeoverMs = 30_000;
  */
 export class CutLink<M> {
   /** The time at which this member asks its peers, or Infinity. */
-  deadlineMs: number = Number.POSITIVE_INFINITY;
+  controlDeadlineMs: number = Number.POSITIVE_INFINITY;
+  /** From this time on, this member has had no link to a leader for longer than an election takes. Infinity while it has one. */
+  cutOffAtMs: number = Number.POSITIVE_INFINITY;
   private readonly parts: MembershipParts<M>;
   private readonly leadership: Leadership<M>;
   private readonly timeoutMs: number;
@@ -37,13 +39,13 @@ export class CutLink<M> {
     if (member.share !== undefined) return;
     const leader = member.role?.leader;
     const hasLeader = leader !== undefined && this.reaches(leader);
-    member.cutOffAtMs = hasLeader ? Number.POSITIVE_INFINITY : Math.min(member.cutOffAtMs, now + cutOffTimeouts * this.timeoutMs);
+    this.cutOffAtMs = hasLeader ? Number.POSITIVE_INFINITY : Math.min(this.cutOffAtMs, now + cutOffTimeouts * this.timeoutMs);
     // Time in isolation does not count, because the links of a member that returns come up one by one.
     if (hasLeader || links.peers().length === 0 || roster.config.voters.every(this.reaches))
-      this.deadlineMs = Number.POSITIVE_INFINITY;
-    else if (now < this.deadlineMs) this.deadlineMs = Math.min(this.deadlineMs, now + this.takeoverMs);
+      this.controlDeadlineMs = Number.POSITIVE_INFINITY;
+    else if (now < this.controlDeadlineMs) this.controlDeadlineMs = Math.min(this.controlDeadlineMs, now + this.takeoverMs);
     else {
-      this.deadlineMs = now + this.takeoverMs;
+      this.controlDeadlineMs = now + this.takeoverMs;
       for (const to of roster.config.voters) {
         const link = roster.presences.get(to)?.takesTransfers === true ? links.linkOf(to) : undefined;
         // Older releases refuse a transfer to its own receiver, which no caller asks for.
@@ -59,7 +61,7 @@ export class CutLink<M> {
     const { config } = roster;
     const [leader, now] = [member.role?.leader, member.now()];
     if (leader === undefined || leader === options.self || now < this.nextTakeoverMs) return;
-    if (hasFixedLeader(options.core)) return;
+    if (hasFixedLeader(member.protocols.core)) return;
     if (!config.voters.includes(options.self) || !config.members.every(({ id }) => this.reaches(id))) return;
     // A preferred leader would get its leadership back, again and again.
     const names = preferredNames(options);

@@ -1,5 +1,5 @@
 import type { LinkId, MemberId, MembershipMessage } from '@quorate/interface';
-import { hasFixedLeader } from '@quorate/interface/internal';
+import { hasFixedLeader, textOf } from '@quorate/interface/internal';
 import type { ChangeLeader } from '../membership/change-leader.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
@@ -42,9 +42,9 @@ export class Leadership<M> {
     const call = new TransferCall(move, deadlineMs, (error, name) =>
       member.deliver(() => done(error, name), 0, error, undefined),
     );
-    if (member.state !== 'running')
-      return call.fail({ code: member.notRunningCode, text: `this member is ${member.state}. Ask another member.` });
-    const { core } = member.options;
+    const notRunning = member.notRunning();
+    if (notRunning !== undefined) return call.fail({ code: notRunning.code, text: textOf(notRunning) });
+    const { core } = member.protocols;
     if (hasFixedLeader(core))
       return call.fail({ code: 'E_USAGE', text: `${core.protocol} has a fixed leader, so leadership cannot be transferred.` });
     if (this.calls.length >= maxCalls)

@@ -33,7 +33,7 @@ export class TransferLeader<M> {
   constructor(parts: MembershipParts<M>, leader: ChangeLeader<M>) {
     this.parts = parts;
     this.leader = leader;
-    this.timeoutMs = parts.member.options.core.electionTimeoutMs ?? 1000;
+    this.timeoutMs = parts.member.protocols.core.electionTimeoutMs ?? 1000;
   }
 
   /** Starts a transfer to `to`, or to the best voter if that is 0. Returns the reason if it does not. */

@@ -28,7 +28,7 @@ export class ChangeLeader<M> {
 
   get isSettledLeader(): boolean {
     const { member } = this.parts;
-    return member.leading && member.role?.settled === true && member.state === 'running' && !member.isSealing;
+    return member.leading && member.role?.settled === true && member.state === 'running' && !this.parts.isSealing();
   }
 
   noteProposed({ id }: Config): void {
@@ -112,7 +112,7 @@ export class ChangeLeader<M> {
     const { member, roster } = this.parts;
     const { config } = roster;
     const { isAlive, hasCaughtUp } = this.poll;
-    const { votersProblem } = member.options.core;
+    const { votersProblem } = member.protocols.core;
     const problem =
       votersProblem?.(step.voters.length) ??
       votersProblem?.(step.members.filter(({ id }) => targetRoleOf(step, id) === 'voter').length);
@@ -125,7 +125,7 @@ export class ChangeLeader<M> {
       [step.voters, hasCaughtUp],
     ] as const) {
       const absent = voters.filter((id) => !isThere(id)).map((id) => memberName(config, id));
-      if (!hasQuorum(member.options.core, voters, isThere, member.options.self))
+      if (!hasQuorum(member.protocols.core, voters, isThere, member.options.self))
         return {
           code: 'E_NO_QUORUM',
           text: `${voters.length} voters have no quorum without ${absent.join(', ')}. Start or remove the absent members first.`,

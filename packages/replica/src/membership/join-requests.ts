@@ -1,10 +1,11 @@
 import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
 import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
 import { scaledWaitMs, textOf } from '@quorate/interface/internal';
+import type { Uses } from '../components.ts';
 import { missingIncarnations } from '../incarnations/compare-incarnations.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
 import type { Member } from '../member.ts';
-import type { Links } from '../peers/links.ts';
+import type { PeerLinks } from '../peers/links.ts';
 import type { ChangeCall } from './change-call.ts';
 import { nextJoinStep } from './join-rules.ts';
 import type { MemberRequest } from './member-calls.ts';
@@ -35,9 +36,9 @@ interface JoinRequest {
 export class JoinRequests<M> {
   private readonly parts: {
     readonly member: Member<M>;
-    readonly links: Links<M>;
-    readonly membership: Membership<M>;
-    readonly tracker: IncarnationTracker<M>;
+    readonly links: PeerLinks;
+    readonly membership: Uses<Membership<M>, 'pending' | 'begin'>;
+    readonly tracker: Uses<IncarnationTracker<M>, 'isEnabled' | 'report'>;
   };
   private readonly admitted = new Map<number, JoinHello>();
   private readonly requests = new Map<LinkId, JoinRequest>();
@@ -75,7 +76,7 @@ export class JoinRequests<M> {
     this.admitted.delete(ticket);
     if (hello === undefined || this.requests.size >= maxRequests)
       return this.refuse(link, { code: 'E_OVERLOADED', text: 'too many processes are asking to join. Try again later.' });
-    const request = { link, hello, deadlineMs: member.now() + scaledWaitMs(timeoutMs, member.options.core.electionTimeoutMs) };
+    const request = { link, hello, deadlineMs: member.now() + scaledWaitMs(timeoutMs, member.protocols.core.electionTimeoutMs) };
     this.requests.set(link, request);
     const refusal = this.staleness(hello) ?? this.repairsFor(hello)?.screen(hello, member.roster.config, this.contacts);
     return refusal === undefined ? this.call(request, { do: 'list' }) : this.refuse(link, refusal);

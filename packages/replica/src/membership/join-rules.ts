@@ -1,6 +1,6 @@
 import type { Config, Hello, LinkKind, MemberId, MemberInfo, Presence } from '@quorate/interface';
 import { advice, filled } from '@quorate/interface/internal';
-import type { ReplicaOptions } from '../replica-options.ts';
+import type { Member } from '../member.ts';
 import type { MemberRequest } from './member-calls.ts';
 import { memberName } from './member-name.ts';
 import type { Refusal } from './plan-change.ts';
@@ -16,8 +16,7 @@ const maxJoiners = 8;
 export function joinProblem<M>(
   { role, member, protocol, presence, join }: Hello,
   listener: LinkKind,
-  { name, core, allowJoin, repairs }: ReplicaOptions<M>,
-  hasChangedProtocol: boolean,
+  { options: { name, allowJoin, repairs }, protocols: { core, era } }: Member<M>,
 ): string | undefined {
   if (listener === 'client')
     return 'E_PROTOCOL: this address is for native clients. Set the option "join" to the peer URL of a member.';
@@ -29,7 +28,7 @@ export function joinProblem<M>(
   if (join?.token !== rules.token)
     return `E_CLUSTER_ID: ${name} has another cluster token. Check the address, and give both members the same option "token".`;
   // After a change, the asker itself checks that the protocol is among its own.
-  if (protocol !== core.protocol && !hasChangedProtocol)
+  if (protocol !== core.protocol && era === undefined)
     return `E_PROTOCOL: this cluster runs ${core.protocol} (got=${protocol}). Set the option "core" to that protocol.`;
   const { name: newName = '', peerUrls = [] } = presence ?? {};
   if (role !== 'client' || member !== 0 || newName === '' || !isNewMember({ name: newName, peerUrls }))

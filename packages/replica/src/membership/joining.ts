@@ -10,6 +10,8 @@ import { targetRoleOf } from './steps.ts';
  * change still needs a majority of the old voters.
  */
 export class Joining<M> {
+  /** True while this member was added as a voter but cannot be relied on for a quorum yet. It serves no reads meanwhile. */
+  isActive = false;
   private readonly parts: MembershipParts<M>;
   private readonly poll: ProgressPoll<M>;
   /** An applied index at which this member is a voter, and the time at which that was noticed. */
@@ -20,11 +22,17 @@ export class Joining<M> {
     this.poll = poll;
   }
 
-  /** Updates `member.joining`, and returns its new value. */
+  /** Called at startup, after the log is replayed. */
+  begin(): void {
+    const { member, roster } = this.parts;
+    this.isActive = roster.info(member.options.self)?.becomes?.votes === true;
+  }
+
+  /** Updates `isActive`, and returns its new value. */
   proceed(now: number): boolean {
     const { member, roster } = this.parts;
-    member.joining &&= targetRoleOf(roster.config, member.options.self) === 'voter' && !this.counts(now);
-    return member.joining;
+    this.isActive &&= targetRoleOf(roster.config, member.options.self) === 'voter' && !this.counts(now);
+    return this.isActive;
   }
 
   private counts(now: number): boolean {
@@ -36,7 +44,7 @@ export class Joining<M> {
     const { index, atMs } = (this.vote ??= { index: apply.applied, atMs: now });
     this.poll.ask(now);
     const unaware = config.voters.filter((id) => id !== self && this.poll.appliedBy(id) < index);
-    const spare = config.voters.length - unaware.length - quorumSize(member.options.core, config.voters.length);
+    const spare = config.voters.length - unaware.length - quorumSize(member.protocols.core, config.voters.length);
     if (spare > 0 || unaware.length === 0) return true;
     // With a bare quorum, stop waiting if the remaining voters are down. They may never return, and meanwhile the cluster has one
     // member fewer to serve clients.

@@ -1,16 +1,20 @@
-import type { Apply } from '../apply/apply.ts';
+import type { AppliedState } from '../apply/applied-state.ts';
+import type { Uses } from '../components.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
 import type { Member } from '../member.ts';
-import type { Links } from '../peers/links.ts';
+import type { Links, PeerLinks } from '../peers/links.ts';
+import type { CatchUp } from '../reads/catch-up.ts';
 import type { Reads } from '../reads/reads.ts';
-import type { Roster } from './roster.ts';
 
 /** The components of a member that membership changes use. */
 export interface MembershipParts<M> {
   readonly member: Member<M>;
-  readonly roster: Roster<M>;
-  readonly tracker: IncarnationTracker<M>;
-  readonly links: Links<M>;
-  readonly apply: Apply<M>;
-  readonly reads: Reads<M>;
+  readonly roster: Member<M>['roster'];
+  readonly tracker: Uses<IncarnationTracker<M>, 'knows'>;
+  readonly links: PeerLinks & Uses<Links<M>, 'causes' | 'setPeers' | 'sendMembers' | 'flush'>;
+  readonly apply: AppliedState;
+  readonly reads: Uses<Reads<M>, 'confirm'>;
+  readonly catchUp: Uses<CatchUp<M>, 'isDone'>;
+  /** Returns true while this leader holds back new work, in order to end its era. */
+  readonly isSealing: () => boolean;
 }

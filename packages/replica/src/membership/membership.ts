@@ -1,5 +1,6 @@
 import { decodeConfig, encodeConfig, isChanged } from '@quorate/interface';
 import type { Config, Effects, LinkId, MemberId, MembershipMessage, RoleChange } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import { Leadership } from '../leadership/leadership.ts';
 import { memberName } from './member-name.ts';
 import { MemberStop } from '../member-stop.ts';
@@ -29,13 +30,13 @@ const removalGraceMs = 100;
  * is in progress, or self-healing is on.
  */
 export class Membership<M> {
-  deadlineMs: number = Number.POSITIVE_INFINITY;
+  controlDeadlineMs: number = Number.POSITIVE_INFINITY;
   readonly leadership: Leadership<M>;
   readonly survey: PeerSurvey<M>;
   readonly pending: PendingChanges<M>;
+  readonly joining: Readonly<Joining<M>>;
   private readonly parts: MembershipParts<M>;
   private readonly leader: ChangeLeader<M>;
-  private readonly joining: Joining<M>;
   private healing: SelfHealing<M> | undefined;
   private calls: ChangeCall[] = [];
   /** The core's reports that wait until the entries before them are applied. */
@@ -53,23 +54,29 @@ export class Membership<M> {
     this.joining = new Joining(parts, this.leader.poll);
     this.leadership = new Leadership(parts, this.leader, () => this.wake());
     this.survey = new PeerSurvey(parts, this.leader.poll, () => this.wake());
-    const { roster, links, member } = parts;
-    member.joiningAdvice = () => {
-      const own = this.pending.list().find(({ id }) => id === member.options.self);
-      return own === undefined ? ` ${member.noLeaderAdvice()}` : ` It waits for ${own.waitsFor}`;
-    };
-    roster.onChange = () => {
-      this.pending.note();
-      for (const peer of links.peers()) this.announceMembers(peer);
-      links.flush();
-      links.setPeers();
-      if (roster.info(member.options.self) === undefined) this.removedAtMs ??= member.now();
-      this.wake();
-    };
-    roster.onRemoved = () => {
-      this.removedAtMs ??= member.now();
-      this.wake();
-    };
+  }
+
+  /** Returns a sentence on what this member waits for while it joins. */
+  joiningAdvice(): string {
+    const { member, links } = this.parts;
+    const own = this.pending.list().find(({ id }) => id === member.options.self);
+    return own === undefined ? links.causes.advice() : `It waits for ${own.waitsFor}`;
+  }
+
+  rosterChanged(): void {
+    const { member, roster, links } = this.parts;
+    this.pending.note();
+    for (const peer of links.peers()) this.announceMembers(peer);
+    links.flush();
+    links.setPeers();
+    if (roster.info(member.options.self) === undefined) this.removed();
+    else this.wake();
+  }
+
+  /** Called when this member learns of its removal. */
+  removed(): void {
+    this.removedAtMs ??= this.parts.member.now();
+    this.wake();
   }
 
   private wake(): void {
@@ -79,12 +86,12 @@ export class Membership<M> {
 
   begin(request: MemberRequest, deadlineMs: number, done: MembersDone): ChangeCall {
     const { member } = this.parts;
-    const { protocol, abilities } = member.options.core;
+    const { protocol, abilities } = member.protocols.core;
     const call = new ChangeCall(request, deadlineMs, (error, config) =>
       member.deliver(() => done(error, config), 0, error, undefined),
     );
-    if (member.state !== 'running')
-      call.fail({ code: member.notRunningCode, text: `this member is ${member.state}. Ask another member.` });
+    const notRunning = member.notRunning();
+    if (notRunning !== undefined) call.fail({ code: notRunning.code, text: textOf(notRunning) });
     else if (!abilities.reconfigure && request.do !== 'list')
       call.fail({ code: 'E_USAGE', text: `${protocol} does not support membership changes.` });
     else if (this.calls.length >= maxCalls)
@@ -108,8 +115,8 @@ export class Membership<M> {
     const { member, roster, apply } = this.parts;
     for (let next = this.unapplied[0]; next !== undefined; next = this.unapplied[0]) {
       const mayBeVoid = next.stage === 'committed' && next.index > apply.applied + 1 && next.config.id > roster.config.id;
-      if (mayBeVoid && member.options.core.abilities.outOfOrderChoice && member.share === undefined) {
-        member.isControlDue = true;
+      if (mayBeVoid && member.protocols.core.abilities.outOfOrderChoice && member.share === undefined) {
+        member.wakeControl();
         return;
       }
       this.unapplied.shift();
@@ -125,7 +132,7 @@ export class Membership<M> {
   private adopt({ stage, config, index }: Reached): void {
     const { member, roster } = this.parts;
     // A core without the `reconfigure` ability may still change its configuration by its own rules, so every stage is adopted.
-    if (stage === 'committed' || !member.options.core.abilities.reconfigure) roster.adopt(config);
+    if (stage === 'committed' || !member.protocols.core.abilities.reconfigure) roster.adopt(config);
     member.emit({ type: 'config', stage, config, index, atMs: member.now() });
   }
 
@@ -146,7 +153,7 @@ export class Membership<M> {
       this.leader.poll.receive(peer, message);
       this.survey.receive(peer, message);
       this.healing?.receive(peer, member.now());
-      if (member.joining) this.wake();
+      if (this.joining.isActive) this.wake();
     } else {
       const config = decodeConfig(raw);
       if (config === undefined || config.voters.length === 0) return false;
@@ -165,11 +172,11 @@ export class Membership<M> {
     const { member } = this.parts;
     // A single voter becomes the leader before its startup is complete, and must not change members yet.
     if (member.state === 'starting') return;
-    if (!this.hasUpdates && now < this.deadlineMs && member.role === this.role) return;
+    if (!this.hasUpdates && now < this.controlDeadlineMs && member.role === this.role) return;
     if (member.role !== this.role) this.healing = undefined;
     this.role = member.role;
     // A leader takes no step while it seals, and must look again if the seal fails.
-    this.hasUpdates = member.isSealing;
+    this.hasUpdates = this.parts.isSealing();
     const hadCalls = this.calls.length > 0;
     this.advanceCalls(now);
     // Restart the grace period when the last call is answered. On a busy host, that turn may itself come after the period has
@@ -178,9 +185,9 @@ export class Membership<M> {
     if (this.removedAtMs !== undefined && now >= this.removedAtMs + removalGraceMs) throw new MemberStop(removedFailure);
     const isJoining = this.joining.proceed(now);
     if (isJoining) this.askForVote(now);
-    const isInRepair = member.options.repairs?.noteProgress(member.caughtUp && !isJoining) === true;
+    const isInRepair = member.options.repairs?.noteProgress(this.parts.catchUp.isDone && !isJoining) === true;
     const isBusy = this.lead(now) || isJoining || isInRepair || this.calls.length > 0 || this.removedAtMs !== undefined;
-    this.deadlineMs = Math.min(
+    this.controlDeadlineMs = Math.min(
       isBusy ? now + this.leader.poll.everyMs : Number.POSITIVE_INFINITY,
       this.leadership.proceed(now),
       this.survey.proceed(now),
@@ -193,13 +200,14 @@ export class Membership<M> {
     const { member, roster } = this.parts;
     const { self } = member.options;
     this.pending.log(self);
-    const isDue = member.caughtUp && predecessorOf(roster.config, self) !== undefined && this.pending.isSlow(self);
+    const isDue = this.parts.catchUp.isDone && predecessorOf(roster.config, self) !== undefined && this.pending.isSlow(self);
     // The outcome does not matter, because the request is repeated for as long as the repair is pending.
     if (isDue && this.calls.length === 0) this.begin({ do: 'promote', id: self }, now + this.leader.poll.timeoutMs, () => {});
   }
 
   private lead(now: number): boolean {
-    const { healing, core } = this.parts.member.options;
+    const { healing } = this.parts.member.options;
+    const { core } = this.parts.member.protocols;
     if (!this.leader.isSettledLeader || !core.abilities.reconfigure) return false;
     if (healing !== undefined) (this.healing ??= new SelfHealing(this.parts, healing)).proceed(now, this.leader);
     return this.leader.proceed(now) || healing !== undefined;

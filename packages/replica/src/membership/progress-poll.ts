@@ -69,8 +69,8 @@ export class ProgressPoll<M> {
     // A silent link stays up for seconds, so a member that may be handed the leadership tests its links with polls of its own.
     if (peer === member.role?.leader && preferredNames(options).includes(options.name)) this.ask(now);
     const reaches = (id: MemberId): boolean => id === options.self || this.mayReach(id, now);
-    const lacksQuorum = voters.includes(options.self) && !hasQuorum(member.options.core, voters, reaches, options.self);
-    const disk = member.diskStall.isSlow && { hasSlowDisk: true };
+    const lacksQuorum = voters.includes(options.self) && !hasQuorum(member.protocols.core, voters, reaches, options.self);
+    const disk = member.diskHealth.isSlow && { hasSlowDisk: true };
     return { kind: 'progress', round, applied: apply.applied, ...disk, ...(lacksQuorum && { lacksQuorum }) };
   }
 

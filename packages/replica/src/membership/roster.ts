@@ -21,14 +21,12 @@ export class Roster<M> {
   readonly presences: Map<MemberId, Presence | undefined> = new Map();
   /** New names and addresses that members have announced, and that the configuration does not record yet. */
   readonly moves: Map<MemberId, Pick<MemberInfo, 'name' | 'peerUrls'>> = new Map();
-  /** Called when the configuration or a member's address changes. */
-  onChange: () => void = () => {};
-  /** Called when another member says that this one was removed. */
-  onRemoved: () => void = () => {};
+  private readonly onChange: () => void;
   private readonly member: Member<M>;
 
-  constructor(member: Member<M>) {
+  constructor(member: Member<M>, onChange: () => void) {
     this.member = member;
+    this.onChange = onChange;
     this.config = member.options.genesis;
   }
 
@@ -64,8 +62,8 @@ export class Roster<M> {
 
   /** Adopts the configuration that applies at an applied index. */
   adoptApplied(applied: Index): void {
-    const { core, options } = this.member;
-    const config = applied > 0 && options.core.abilities.reconfigure ? core?.metaAt(applied).configs.at(-1) : undefined;
+    const { core, protocols } = this.member;
+    const config = applied > 0 && protocols.core.abilities.reconfigure ? core?.metaAt(applied).configs.at(-1) : undefined;
     if (config !== undefined) this.adopt(config);
   }
 
@@ -89,7 +87,6 @@ export class Roster<M> {
         'warn',
         `the peer URLs of this member have changed from ${own.peerUrls.join(',')}: the cluster will record ${peerUrls.join(',')}`,
       );
-    this.member.joining = own.becomes?.votes === true;
     this.met(self, this.own);
   }
 

@@ -6,5 +6,5 @@ import type { MemoryGate } from './memory-gate.ts';
 /** Returns the part of a replica that limits its memory. */
 export function memoryGateOf(replica: Replica): Pick<MemoryGate, 'installLimit' | 'limitBy' | 'report' | 'use'> {
   invariant(replica instanceof MemberRuntime, 'only a replica from createReplica has a memory gate');
-  return replica.memory;
+  return replica.parts.member.memory;
 }

@@ -11,9 +11,9 @@ import type {
   MemberId,
   MemberInfo,
 } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
+import { advice, majority } from '@quorate/interface/internal';
+import { stalledReason } from '../disk-health/disk-health.ts';
 import { MemberStop } from '../member-stop.ts';
-import { stalledReason } from '../disk-stall.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { maxMembers } from '../membership/plan-change.ts';
@@ -36,6 +36,11 @@ import { readsEras } from '../versions/command-id-support.ts';
 /** The version of the wire protocol between replicas. */
 export const wireVersion = 1;
 
+interface AdmissionWiring {
+  readonly commandIds: { readonly isUsed: boolean };
+  linkedPeers(): readonly MemberId[];
+}
+
 /** A peer that has connected for the first time, and whose disk id is not durable here yet. */
 interface FirstContact {
   readonly diskId: string;
@@ -53,14 +58,8 @@ export class PeerAdmission<M> {
    * refuses all links.
    */
   isExcluded = false;
-  /**
-   * Returns true while this member is connected to the leader and a majority. It then learns of membership changes from them, and
-   * need not believe an unknown peer that claims to have been added.
-   */
-  hasLeaderAndMajority: () => boolean = () => false;
-  /** Returns true once this member has applied a command with an id. */
-  usesCommandIds: () => boolean = () => false;
   private readonly member: Member<M>;
+  private readonly wiring: AdmissionWiring;
   private readonly quorums: QuorumGuard<M>;
   private readonly disks = new Map<MemberId, string>();
   private readonly firstContacts = new Map<MemberId, FirstContact>();
@@ -76,8 +75,9 @@ export class PeerAdmission<M> {
    */
   private readonly machines = new Map<MemberId, MachineInfo | undefined>();
 
-  constructor(member: Member<M>) {
+  constructor(member: Member<M>, wiring: AdmissionWiring) {
     this.member = member;
+    this.wiring = wiring;
     this.quorums = new QuorumGuard(member);
   }
 
@@ -87,8 +87,7 @@ export class PeerAdmission<M> {
   }
 
   /** Loads the peers' disk ids and the quorum sizes that the data directory has recorded. */
-  begin({ peerDisks, quorumSizes, history }: Identity): void {
-    if (this.member.keepsHistory) this.member.history = history ?? this.member.options.history?.known;
+  begin({ peerDisks, quorumSizes }: Identity): void {
     for (const [peer, diskId] of peerDisks) this.disks.set(peer, diskId);
     this.quorums.begin(quorumSizes);
   }
@@ -121,7 +120,7 @@ export class PeerAdmission<M> {
       member: options.self,
       diskId: identity?.diskId ?? '',
       incarnation: identity?.incarnation ?? 0,
-      protocol: options.core.protocol,
+      protocol: this.member.protocols.core.protocol,
       minVersion: wireVersion,
       maxVersion: wireVersion,
       keepsLives,
@@ -129,7 +128,7 @@ export class PeerAdmission<M> {
       takesJoins: true,
       ...(memory.announcedLimit && { memoryLimit: memory.announcedLimit }),
       ...(this.quorums.own && { quorumSizes: this.quorums.own }),
-      ...(this.member.era && { hasChangedProtocol: true }),
+      ...(this.member.protocols.era && { hasChangedProtocol: true }),
       ...(this.member.history !== undefined && { history: this.member.history }),
       presence: this.member.roster.own,
       machine: { ...this.own, version: options.stateMachine.version, versionInForce: this.member.versionInForce },
@@ -184,16 +183,12 @@ export class PeerAdmission<M> {
       return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, ${advice.separateClusters.operator}.`;
     }
     if (hello.join !== undefined)
-      return (
-        joinProblem(hello, listener, options, this.member.era !== undefined) ??
-        this.repairProblem(hello) ??
-        this.versionProblem(hello)
-      );
+      return joinProblem(hello, listener, this.member) ?? this.repairProblem(hello) ?? this.versionProblem(hello);
     // A joining process with an empty data directory connects as a client to ask for the member list.
     if (hello.role === 'client' && hello.presence !== undefined) return undefined;
     if (hello.role !== listener) return wrongListenerRefusal(listener, hello.role);
     if (listener === 'client') return undefined;
-    return this.memberProblem(hello) ?? (this.member.diskStall.isStalled ? stalledReason : undefined);
+    return this.memberProblem(hello) ?? (this.member.diskHealth.isStalled ? stalledReason : undefined);
   }
 
   private memberProblem(hello: Hello): string | undefined {
@@ -202,8 +197,12 @@ export class PeerAdmission<M> {
       return 'E_MEMBER_WIPED: the member at this address has lost its data directory, and cannot rejoin the cluster.';
     const name = memberName(this.config, hello.member);
     // Members of different eras link, so that the one that is behind can catch up.
-    if (hello.protocol !== options.core.protocol && hello.hasChangedProtocol !== true && this.member.era === undefined) {
-      return `E_PROTOCOL: this cluster runs ${options.core.protocol} (got=${hello.protocol}). Start the member with that protocol and another data directory. Change only the members that differ from the majority.`;
+    if (
+      hello.protocol !== this.member.protocols.core.protocol &&
+      hello.hasChangedProtocol !== true &&
+      this.member.protocols.era === undefined
+    ) {
+      return `E_PROTOCOL: this cluster runs ${this.member.protocols.core.protocol} (got=${hello.protocol}). Start the member with that protocol and another data directory. Change only the members that differ from the majority.`;
     }
     if (hello.member === options.self) {
       return `E_DUP_NODE: the peer claims to be ${name}, which is this member. Give every member its own name and URLs.`;
@@ -253,8 +252,8 @@ export class PeerAdmission<M> {
     const known = machine?.version ?? 0;
     // The configuration has no name yet for an added member that has never run, so use the one from its hello.
     const name = presence?.name ?? memberName(this.config, id);
-    if (this.member.era !== undefined && !readsEras(presence)) return eraRefusal(id, name);
-    if (this.usesCommandIds() && presence?.takesCommandIds !== true) return commandIdRefusal(id, name);
+    if (this.member.protocols.era !== undefined && !readsEras(presence)) return eraRefusal(id, name);
+    if (this.wiring.commandIds.isUsed && presence?.takesCommandIds !== true) return commandIdRefusal(id, name);
     if (versionInForce <= Math.max(known, 1)) return undefined;
     return versionRefusal({ id, name, known }, { name: this.own.name, versionInForce });
   }
@@ -296,6 +295,18 @@ export class PeerAdmission<M> {
     if (!isOtherMembers && (isJoining ? urls.every(covers) : urls.some(covers))) return undefined;
     const why = isOtherMembers ? 'belongs to another member' : `is not valid for the host of ${info.peerUrls.join(' or ')}`;
     return `E_TLS_IDENTITY: ${info.name} presented the certificate or key ${JSON.stringify(commonName)}, which ${why}. Give ${info.name} a certificate for its own name and host, and give every member the trusted CA file; with CURVE, list its key with its name and peer URL.`;
+  }
+
+  /** Such a member learns of membership changes from its peers, and need not believe an unknown peer that claims to have been added. */
+  private hasLeaderAndMajority(): boolean {
+    const { options, role } = this.member;
+    const { voters } = this.config;
+    const linked = [options.self, ...this.wiring.linkedPeers()].filter((id) => voters.includes(id));
+    return linked.includes(role?.leader ?? 0) && linked.length >= majority(voters.length);
+  }
+
+  exclude(): void {
+    this.isExcluded = true;
   }
 
   /** True if `text` is a peer's `E_MEMBER_WIPED` refusal of this member's own disk id. */
@@ -351,8 +362,7 @@ export class PeerAdmission<M> {
           throw new MemberStop(failure(problem.code, text, problem.exit));
         }
         this.disks.set(peer, contact.diskId);
-        // Replace the identity instead of changing it, because earlier status objects refer to it.
-        if (member.identity !== undefined) member.identity = { ...member.identity, peerDisks: new Map(this.disks) };
+        member.amendIdentity({ peerDisks: new Map(this.disks) });
         known();
       }),
     );

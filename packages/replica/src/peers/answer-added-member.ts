@@ -1,4 +1,5 @@
 import type { LinkId } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { Member } from '../member.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { Links } from './links.ts';
@@ -9,7 +10,15 @@ import type { Links } from './links.ts';
  * Otherwise it waits an election timeout, in which better informed members can answer.
  */
 export function answerAddedMember<M>(
-  { member, links, membership }: { readonly member: Member<M>; readonly links: Links<M>; readonly membership: Membership<M> },
+  {
+    member,
+    links,
+    membership,
+  }: {
+    readonly member: Member<M>;
+    readonly links: Uses<Links<M>, 'sendMembers'>;
+    readonly membership: Uses<Membership<M>, 'begin'>;
+  },
   link: LinkId,
 ): void {
   const { graceMs, transport } = member.options;

@@ -1,14 +1,25 @@
 import type { Effects, LinkId } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { Links } from './links.ts';
 import type { Member } from '../member.ts';
 import type { Proposals } from '../commands/proposals.ts';
+
+type CoreLinks<M> = Uses<Links<M>, 'sendCore' | 'sendCoreLater'>;
 
 /**
  * Queues the messages of one drain. Commit notifications race with the replies to callers, so this decides which go first (see
  * the option `notifyFollowersFirst`).
  */
 export function sendCoreMessages<M>(
-  { member, links, proposals }: { readonly member: Member<M>; readonly links: Links<M>; readonly proposals: Proposals<M> },
+  {
+    member,
+    links,
+    proposals,
+  }: {
+    readonly member: Member<M>;
+    readonly links: CoreLinks<M>;
+    readonly proposals: Uses<Proposals<M>, 'isOnlyOneToAnswer' | 'forwarderAwaiting'>;
+  },
   { sends, write, commit }: Effects<M>,
 ): void {
   const { notifyFollowersFirst = false } = member.options;
@@ -21,7 +32,7 @@ export function sendCoreMessages<M>(
 }
 
 /** The forwarding member replies to its caller as soon as it learns of the commit, and that caller may then read from any other member. */
-function sendForwarderLast<M>(links: Links<M>, sends: Effects<M>['sends'], forwarder: LinkId): void {
+function sendForwarderLast<M>(links: CoreLinks<M>, sends: Effects<M>['sends'], forwarder: LinkId): void {
   for (const send of sends) {
     const others = send.links.filter((link) => link !== forwarder);
     if (others.length > 0) links.sendCore({ ...send, links: others });

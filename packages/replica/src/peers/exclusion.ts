@@ -1,9 +1,11 @@
 import { failure, noDataAdvice } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { advice, splitCode } from '@quorate/interface/internal';
+import type { Uses } from '../components.ts';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
+import type { LinkListener } from './member-link.ts';
 import { founderRefusedBy, isHistoryRefusalOf, isVersionRefusalOf, removingConfigId } from './parsed-refusals.ts';
 
 /** The reason with which a member closes its links after learning that its disk was wiped. */
@@ -20,7 +22,11 @@ const wipedFailure = failure('E_MEMBER_WIPED', splitCode(wipedText).text, 65);
  * removed, or its program is too old.
  */
 export class Exclusion<M> {
-  private readonly parts: { readonly member: Member<M>; readonly admission: PeerAdmission<M> };
+  private readonly parts: {
+    readonly member: Member<M>;
+    readonly admission: Uses<PeerAdmission<M>, 'isExcluded' | 'config' | 'exclude' | 'namesOwnDisk'>;
+    listener(): Pick<LinkListener, 'removed'>;
+  };
   private readonly endLinks: () => void;
   private hasLoggedWiped = false;
 
@@ -44,7 +50,7 @@ export class Exclusion<M> {
     const isRemoved = removingConfigId(text, member.options.self) > admission.config.id;
     // An empty directory takes the id of the first start, which an earlier repair has removed.
     const isEmptied = isRemoved && this.replacesWiped && admission.config.id === 0 && member.identity?.peerDisks.size === 0;
-    if (isRemoved && !isEmptied) member.post(() => member.roster.onRemoved());
+    if (isRemoved && !isEmptied) member.post(() => this.parts.listener().removed());
     if (wiped || isEmptied) member.post(() => this.withdraw());
     if (isVersionRefusalOf(text, member.options.self))
       member.post(() => {
@@ -81,7 +87,7 @@ export class Exclusion<M> {
     if (this.hasFoundedAlone) throw new MemberStop(wipedFailure);
     if (admission.isExcluded || member.hasCommitted) return;
     if (this.replacesWiped) throw new MemberStop(wipedFailure);
-    admission.isExcluded = true;
+    admission.exclude();
     this.endLinks();
   }
 }

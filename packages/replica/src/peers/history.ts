@@ -58,8 +58,8 @@ export class History<M> {
   receive(peer: MemberId, link: LinkId, { id, isAgreed }: HistoryReport): boolean {
     const { member } = this;
     if (!isHistoryId(id) || !member.keepsHistory) return false;
-    member.isControlDue = true;
-    if (isAgreed) member.history ??= id;
+    member.wakeControl();
+    if (isAgreed) member.agreeOnHistory(id);
     else this.candidates.set(peer, id);
     if (!isAgreed || id === member.history) return true;
     const refusal = otherHistoryRefusal(memberName(member.roster.config, peer), id, member);
@@ -74,7 +74,7 @@ export class History<M> {
     const { identity } = member;
     if (identity === undefined || identity.history !== undefined) return;
     if (!member.keepsHistory || member.state !== 'running' || this.isWriting) return;
-    member.history ??= this.decided(identity);
+    member.agreeOnHistory(this.decided(identity));
     if (member.history !== undefined) return this.store({ history: member.history });
     if (identity.historyCandidate !== undefined) return;
     const [heard] = this.candidates.values();
@@ -113,7 +113,7 @@ export class History<M> {
         if (problem !== undefined)
           throw new MemberStop(failure(problem.code, `cannot store the id of the history: ${problem.text}`, problem.exit));
         this.isWriting = false;
-        member.identity = { ...(member.identity as Identity), ...fields };
+        member.amendIdentity(fields);
         for (const { peer, link } of this.links.all()) this.announce(peer, link);
         if (isAgreed) history?.onStored?.(id);
       }),

@@ -39,7 +39,7 @@ export class LeaderWatch<M> {
   }
 
   private get silenceMs(): number {
-    const { electionTimeoutMs = Number.POSITIVE_INFINITY, timesLeaderOut } = this.member.options.core;
+    const { electionTimeoutMs = Number.POSITIVE_INFINITY, timesLeaderOut } = this.member.protocols.core;
     return timesLeaderOut === true ? Number.POSITIVE_INFINITY : silenceInTimeouts * electionTimeoutMs;
   }
 
@@ -82,7 +82,7 @@ export class LeaderWatch<M> {
     const wasPaused = now - this.deadlineMs > lateShare * this.silenceMs;
     if (now >= this.deadlineMs) {
       this.silences += 1;
-      this.member.isControlDue = true;
+      this.member.wakeControl();
     }
     if (leader === undefined || this.isQuiescent) this.deadlineMs = Number.POSITIVE_INFINITY;
     else if (this.hasNewFrame || leader !== this.leader || wasPaused) this.deadlineMs = now + this.silenceMs;

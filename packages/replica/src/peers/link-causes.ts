@@ -53,7 +53,7 @@ export class LinkCauses<M> {
     return ` The transport of this member listens at no address, so no peer can dial it: give the transport this member's URL as "listen".${text}`;
   }
 
-  /** Implements `Member.noLeaderAdvice`. */
+  /** Returns the advice for a call that has found no leader, with the reason why each peer is not connected. */
   advice(): string {
     const causes = this.describe().trimStart();
     if (causes === '') return 'Try again.';

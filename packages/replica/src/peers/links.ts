@@ -17,6 +17,9 @@ import { isAnsweredBySuccessor } from '../membership/same-address.ts';
 import { advanceEra, attach, newMemberLink } from './member-link.ts';
 import type { LinkListener, MemberLink } from './member-link.ts';
 
+/** What most components need of the links: who is connected, and a way to send. */
+export type PeerLinks = Pick<Links<unknown>, 'linkOf' | 'peerOf' | 'peers' | 'sendRuntime'>;
+
 /**
  * Manages the links to the other members. A new link passes admission and the incarnation handshake, and its frames are buffered
  * until the peer's disk id is durable. A link that delivers a malformed frame is closed.
@@ -26,12 +29,11 @@ export class Links<M> {
   readonly watch: LeaderWatch<M>;
   readonly causes: LinkCauses<M>;
   readonly history: History<M>;
-  /** `MemberRuntime` sets this before the transport starts. */
-  listener: LinkListener | undefined;
+  readonly handshakes: Readonly<IncarnationHandshake<M>>;
+  private readonly listener: () => LinkListener;
   private readonly member: Member<M>;
   private readonly admission: PeerAdmission<M>;
   private readonly tracker: IncarnationTracker<M>;
-  private readonly handshakes: IncarnationHandshake<M>;
   private readonly gossip: IncarnationGossip<M>;
   private readonly exclusion: Exclusion<M>;
   private mark: Uint8Array = new Uint8Array(0);
@@ -45,11 +47,17 @@ export class Links<M> {
   private unflushed = false;
   private postponed = false;
 
-  constructor(parts: { member: Member<M>; admission: PeerAdmission<M>; tracker: IncarnationTracker<M> }) {
+  constructor(parts: {
+    member: Member<M>;
+    admission: PeerAdmission<M>;
+    tracker: IncarnationTracker<M>;
+    listener: () => LinkListener;
+  }) {
     const { member, admission, tracker } = parts;
     this.member = member;
     this.admission = admission;
     this.tracker = tracker;
+    this.listener = parts.listener;
     this.watch = new LeaderWatch(member);
     this.causes = new LinkCauses(member);
     this.history = new History(member, {
@@ -73,15 +81,6 @@ export class Links<M> {
       for (const { link, up, sentSequence } of this.byLink.values())
         if (up && sentSequence !== undefined) this.sendRuntime(link, 'control', message, []);
     });
-    admission.hasLeaderAndMajority = () => {
-      const { voters } = admission.config;
-      const linked = voters.filter((id) => id === member.options.self || this.linkOf(id) !== undefined);
-      return linked.includes(member.role?.leader ?? 0) && 2 * linked.length > voters.length;
-    };
-    tracker.onSuperseded = (peer) => {
-      const state = this.byPeer.get(peer);
-      if (state !== undefined) this.end(state.link, 'other members know a later incarnation of the peer');
-    };
     this.outbox = new Outbox(
       {
         send: (link, lane, chunks) => this.transmit(link, lane, this.withMark(link, chunks)),
@@ -111,7 +110,7 @@ export class Links<M> {
           if (!this.byPeer.has(peer)) this.watch.reportLost(peer);
         }),
       linkUp: (peer, link, kind) =>
-        member.post(() => (kind === 'client' ? this.listener?.membersAsked(link) : this.linkUp(peer, link))),
+        member.post(() => (kind === 'client' ? this.listener().membersAsked(link) : this.linkUp(peer, link))),
       linkDown: (_peer, link, reason) => member.post(() => this.linkDown(link, reason)),
       frame: receive,
       drained: () => {},
@@ -155,7 +154,7 @@ export class Links<M> {
     if (codeOf(text) === 'E_PEER_ID' && isAnsweredBySuccessor(this.admission.config, this.member.options.self, peer)) return;
     const wiped = this.admission.namesOwnDisk(text);
     // While its disk is stalled this member refuses the links itself, which is no problem of the peer.
-    if (peer !== undefined && !this.member.diskStall.isStalled) this.lastProblems.set(peer, { peer, code: codeOf(text), wiped });
+    if (peer !== undefined && !this.member.diskHealth.isStalled) this.lastProblems.set(peer, { peer, code: codeOf(text), wiped });
     this.causes.warned(peer, text);
     this.exclusion.onWarning(peer, text);
   }
@@ -196,12 +195,12 @@ export class Links<M> {
     if (!isKnown || state === undefined || state.up || !state.handshakeDone) return;
     state.up = true;
     this.causes.connected(peer);
-    this.member.isControlDue = true;
+    this.member.wakeControl();
     const { held } = state;
     state.held = [];
     this.member.emit({ type: 'link', stage: 'up', peer: state.peer, link: state.link, reason: undefined });
     attach(this.member, state);
-    this.listener?.up(state.peer);
+    this.listener().up(state.peer);
     for (const frame of held) this.frame(state.link, frame);
   }
 
@@ -218,7 +217,7 @@ export class Links<M> {
     const state = this.byLink.get(link);
     if (state === undefined) return; // This member closed the link itself.
     this.byLink.delete(link);
-    this.member.isControlDue = true;
+    this.member.wakeControl();
     this.handshakes.linkDown(link);
     if (this.byPeer.get(state.peer) === state) {
       this.byPeer.delete(state.peer);
@@ -235,7 +234,7 @@ export class Links<M> {
     state.up = false;
     this.member.emit({ type: 'link', stage: 'down', peer: state.peer, link, reason });
     if (state.isAttached) this.member.step({ type: 'linkDown', peer: state.peer, link });
-    this.listener?.down(state.peer, link);
+    this.listener().down(state.peer, link);
   }
 
   /** Closes a link at once and tells the core. While the core's effects are being carried out, use `endLater` instead. */
@@ -249,6 +248,12 @@ export class Links<M> {
   endAll(reason: string): void {
     for (const link of this.byLink.keys()) this.end(link, reason);
     this.lastProblems.clear();
+  }
+
+  /** Closes the link to a process that is dead, or runs on a stale directory. */
+  endSuperseded(peer: MemberId): void {
+    const state = this.byPeer.get(peer);
+    if (state !== undefined) this.end(state.link, 'other members know a later incarnation of the peer');
   }
 
   endLater(link: LinkId, reason: string): void {
@@ -294,30 +299,30 @@ export class Links<M> {
     const frame = parseFrame(held === undefined ? bytes : bytes.subarray(durabilityMarkBytes));
     if (frame === undefined) return false;
     if (frame.group > state.era) advanceEra(this.member, state, frame.group);
-    const isOfThisEra = frame.group === this.member.eraNumber && state.isAttached;
+    const isOfThisEra = frame.group === this.member.protocols.eraNumber && state.isAttached;
     if (frame.type === frameTypes.core) {
       // A peer's core gets a link only after this member has reached its era.
-      if (!isOfThisEra) return frame.group <= this.member.eraNumber;
-      const message = this.member.options.codec.decode(frame.head);
+      if (!isOfThisEra) return frame.group <= this.member.protocols.eraNumber;
+      const message = this.member.protocols.codec.decode(frame.head);
       const entries = decodeEntries(frame.rest);
       if (message === undefined || entries === undefined) return false;
       this.member.step({ type: 'message', from: peer, link, message, entries });
       return true;
     }
     const message = this.member.options.runtimeCodec.decode(frame.head);
-    if (message?.kind !== 'forward') this.member.isControlDue = true;
+    if (message?.kind !== 'forward') this.member.wakeControl();
     // The sender takes the commands of an era that has ended for void, and sends them again.
     else if (!isOfThisEra) return true;
     if (message?.kind === 'history') return this.history.receive(peer, link, message);
     if (message?.kind === 'lives') return this.gossip.receive(peer, message);
     // The peer resent its handshake message because the reply was slow.
     if (message?.kind === 'lives-agreed') return true;
-    return message !== undefined && this.listener?.message(link, peer, message, frame.rest) === true;
+    return message !== undefined && this.listener().message(link, peer, message, frame.rest);
   }
 
   /** Sends a message of the core. The message is encoded once for all links, and entry payloads are not copied. */
   sendCore(send: Send<M>): void {
-    const head = frameHead(frameTypes.core, this.member.eraNumber, this.member.options.codec.encode(send.message));
+    const head = frameHead(frameTypes.core, this.member.protocols.eraNumber, this.member.protocols.codec.encode(send.message));
     const chunks: Uint8Array[] = [head];
     encodeEntries(send.entries, chunks);
     let receivers = 0;

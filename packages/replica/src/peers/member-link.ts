@@ -27,6 +27,8 @@ export interface LinkListener {
   down(peer: MemberId, link: LinkId): void;
   /** Called for the link of a process that has been added, and asks for its id. */
   membersAsked(link: LinkId): void;
+  /** Called when another member says that this one was removed. */
+  removed(): void;
 }
 
 export function newMemberLink(link: LinkId, peer: MemberId, sentSequence: number | undefined): MemberLink {
@@ -35,13 +37,13 @@ export function newMemberLink(link: LinkId, peer: MemberId, sentSequence: number
 
 /** Tells the core of a link, if the peer is in the core's era. */
 export function attach<M>(member: Member<M>, state: MemberLink): void {
-  state.isAttached = state.up && state.era === member.eraNumber;
+  state.isAttached = state.up && state.era === member.protocols.eraNumber;
   if (state.isAttached) member.step({ type: 'linkUp', peer: state.peer, link: state.link });
 }
 
 /** Notes that the peer is in a later era. Any frame may be the first to show that, because lanes overtake each other. */
 export function advanceEra<M>(member: Member<M>, state: MemberLink, era: number): void {
   state.era = era;
-  member.isControlDue = true;
+  member.wakeControl();
   if (!state.isAttached) attach(member, state);
 }

@@ -38,11 +38,8 @@ export class PeerSurvey<M> {
 
   begin(deadlineMs: number, done: PeersDone): void {
     const { member } = this.parts;
-    if (member.state !== 'running')
-      return done(
-        member.error(member.notRunningCode, `this member is ${member.state}. Ask another member.`, 'not-applied'),
-        undefined,
-      );
+    const notRunning = member.notRunning();
+    if (notRunning !== undefined) return done(notRunning, undefined);
     if (this.calls.length >= maxCalls)
       return done(member.error('E_OVERLOADED', 'too many calls wait for peers. Try again later.', 'not-applied'), undefined);
     this.calls.push({ deadlineMs, done, answers: new Map() });

@@ -24,7 +24,7 @@ export class QuorumGuard<M> {
 
   /** The sizes to guard. An era whose record has sizes needs no guard, because its members must have exactly those. */
   get own(): QuorumSizes | undefined {
-    return this.member.era?.quorumSizes === undefined ? this.member.options.core.quorumSizes : undefined;
+    return this.member.protocols.era?.quorumSizes === undefined ? this.member.protocols.core.quorumSizes : undefined;
   }
 
   /** Loads the recorded sizes, and stops the member if its options conflict with them. */

@@ -1,4 +1,5 @@
 import type { LinkId, RoleChange } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { Links } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import type { Reads } from './reads.ts';
@@ -7,18 +8,19 @@ import type { Snapshots } from '../snapshots/snapshots.ts';
 
 interface CatchUpParts<M> {
   readonly member: Member<M>;
-  readonly links: Links<M>;
-  readonly reads: Reads<M>;
-  readonly snapshots: Snapshots<M>;
-  readonly pull: SnapshotPull<M>;
+  readonly links: Uses<Links<M>, 'watch' | 'linkOf'>;
+  readonly reads: Uses<Reads<M>, 'confirm'>;
+  readonly snapshots: Uses<Snapshots<M>, 'doing'>;
+  readonly pull: Uses<SnapshotPull<M>, 'meta'>;
 }
 
 /**
- * Maintains `member.caughtUp`, which is true once the member has applied everything that was committed when it last (re)connected
+ * Finds out when the member has applied everything that was committed when it last (re)connected
  * to the leader. To find that point it requests a read index, because that works the same in every protocol and only a leader
  * with a quorum grants one.
  */
 export class CatchUp<M> {
+  isDone = false;
   private readonly parts: CatchUpParts<M>;
   private role: RoleChange | undefined;
   private link: LinkId | undefined;
@@ -31,8 +33,12 @@ export class CatchUp<M> {
     this.parts = parts;
   }
 
+  get isWaiting(): boolean {
+    return !this.isDone;
+  }
+
   /**
-   * Resets `caughtUp` if contact with the leader was interrupted, and requests a new read index. Called once per turn, after the
+   * Resets `isDone` if contact with the leader was interrupted, and requests a new read index. Called once per turn, after the
    * core's effects.
    */
   proceed(): void {
@@ -45,15 +51,15 @@ export class CatchUp<M> {
       this.link = link;
       this.silences = links.watch.silences;
       this.isOutdated = true;
-      member.caughtUp = false;
+      this.isDone = false;
     }
-    if (member.caughtUp || this.isRequestPending || needsSnapshot || member.state !== 'running') return;
+    if (this.isDone || this.isRequestPending || needsSnapshot || member.state !== 'running') return;
     if (link === undefined && !(member.leading && role?.settled === true)) return;
     this.isRequestPending = true;
     this.isOutdated = false;
     reads.confirm(() => {
       this.isRequestPending = false;
-      member.caughtUp = !this.isOutdated;
+      this.isDone = !this.isOutdated;
       if (this.isOutdated) member.request();
     });
   }

@@ -1,8 +1,10 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Index, ReadChoice, ReadLevel, ReadMethod, ReadReport, ReadResult } from '@quorate/interface';
+import type { AppliedState } from '../apply/applied-state.ts';
+import type { Ending } from '../components.ts';
+import { stalledAdvice } from '../disk-health/disk-health.ts';
+import type { Links } from '../peers/links.ts';
 import type { AnswerStream } from './answer-stream.ts';
-import type { Apply } from '../apply/apply.ts';
-import { stalledAdvice } from '../disk-stall.ts';
 import { StreamedAnswers } from './streamed-answers.ts';
 import type { GuardedAnswer } from '../apply/guarded-machine.ts';
 import type { Member } from '../member.ts';
@@ -14,6 +16,13 @@ import { BufferedAnswers } from './buffered-answers.ts';
  * could be served now.
  */
 export const barrierRequest: Uint8Array = new Uint8Array(0);
+
+/** What decides whether this member may serve reads, and explains why it cannot. */
+interface Readiness<M> {
+  readonly links: Pick<Links<M>, 'handshakes' | 'causes'>;
+  isJoining(): boolean;
+  joiningAdvice(): string;
+}
 
 /** A read that a caller requests. */
 export interface Query {
@@ -68,7 +77,8 @@ export class Reads<M> {
   /** The number of served reads, by method. */
   readonly served: Partial<Record<ReadReport['method'], number>> = {};
   private readonly member: Member<M>;
-  private readonly apply: Apply<M>;
+  private readonly apply: AppliedState;
+  private readonly readiness: Readiness<M>;
   private gathered: PendingRead[] = [];
   /** The local and session reads that wait for their index, or until this member may serve reads. */
   private waitingLocal: LocalRead[] = [];
@@ -85,9 +95,10 @@ export class Reads<M> {
   private readonly streamed: StreamedAnswers<M>;
   private readonly buffered: BufferedAnswers<M>;
 
-  constructor(member: Member<M>, apply: Apply<M>) {
+  constructor(member: Member<M>, apply: AppliedState, readiness: Readiness<M>) {
     this.member = member;
     this.apply = apply;
+    this.readiness = readiness;
     this.streamed = new StreamedAnswers(member);
     this.buffered = new BufferedAnswers(member);
   }
@@ -104,7 +115,7 @@ export class Reads<M> {
 
   /** False while the data directory may still turn out to be stale, or while this member is joining. */
   private get mayServe(): boolean {
-    return this.member.staleCheckDone && !this.member.joining;
+    return this.readiness.links.handshakes.staleCheckDone && !this.readiness.isJoining();
   }
 
   /** Advances streamed and buffered responses. Called once per turn, after all latency-sensitive work. */
@@ -115,17 +126,15 @@ export class Reads<M> {
 
   query(query: Query, level: ReadLevel): void {
     const { member } = this;
-    if (member.state !== 'running') {
-      this.fail(query, member.error(member.notRunningCode, `this member is ${member.state}. Ask another member.`, 'not-applied'));
-      return;
-    }
+    const notRunning = member.notRunning();
+    if (notRunning !== undefined) return this.fail(query, notRunning);
     member.counters.reads += 1;
     const after = query.after ?? 0;
     if (level !== 'linearizable' && this.mayServe && after <= this.applied && this.hasDiskTime) {
       this.timed(() => this.answerNow(query, query.request, level));
       return;
     }
-    if (member.diskStall.isStalled) return this.fail(query, member.error('E_NO_LEADER', stalledAdvice, 'not-applied'));
+    if (member.diskHealth.isStalled) return this.fail(query, member.error('E_NO_LEADER', stalledAdvice, 'not-applied'));
     if (this.unserved >= member.options.limits.pendingReads || member.share?.reads.take(1) === false) {
       member.counters.overloaded += 1;
       this.fail(
@@ -168,9 +177,10 @@ export class Reads<M> {
     // Without a leader the reads stay queued. A role change schedules another turn, which tries again.
     if (member.role?.leader === undefined) return;
     const queries = this.gathered;
+    const isJoining = this.readiness.isJoining();
     // A joining member holds back reads, but needs barriers to list and change the members.
-    this.gathered = member.joining ? queries.filter(({ request }) => request !== undefined) : [];
-    this.begin(member.joining ? queries.filter(({ request }) => request === undefined) : queries, 'leader');
+    this.gathered = isJoining ? queries.filter(({ request }) => request !== undefined) : [];
+    this.begin(isJoining ? queries.filter(({ request }) => request === undefined) : queries, 'leader');
   }
 
   private begin(queries: readonly PendingRead[], from: 'leader' | 'quorum'): void {
@@ -207,7 +217,7 @@ export class Reads<M> {
     this.rounds = this.rounds.filter(({ index }) => index === undefined || index > applied);
     this.lowestIndex = Number.POSITIVE_INFINITY;
     for (const { index } of this.rounds) if (index !== undefined) this.lowestIndex = Math.min(this.lowestIndex, index);
-    if (ready.length > 0) this.member.replay.isPassed = true;
+    if (ready.length > 0) this.member.replay.pass();
     if (this.member.share !== undefined) return this.serveSlice(ready);
     for (const round of ready) {
       // The lease may have expired while apply was catching up, so check the clock just before serving.
@@ -347,12 +357,12 @@ export class Reads<M> {
     const { member } = this;
     this.unserved -= 1;
     member.counters.timedOut += 1;
-    if (member.joining)
+    if (this.readiness.isJoining())
       return this.fail(
         query,
         member.error(
           'E_NOT_READY',
-          `this member is still joining the cluster, and serves no reads yet. Ask another member.${member.joiningAdvice()}`,
+          `this member is still joining the cluster, and serves no reads yet. Ask another member. ${this.readiness.joiningAdvice()}`,
           'not-applied',
         ),
       );
@@ -362,18 +372,18 @@ export class Reads<M> {
       return this.fail(query, member.error('E_TIMEOUT', text, 'not-applied'));
     }
     const code = member.role?.leader === undefined ? 'E_NO_LEADER' : 'E_TIMEOUT';
-    const text = `the deadline passed before the read could be confirmed. ${member.noLeaderAdvice()}`;
+    const text = `the deadline passed before the read could be confirmed. ${this.readiness.links.causes.advice()}`;
     this.fail(query, member.error(code, text, 'not-applied'));
   }
 
   /** Fails all reads, because the member is stopping. */
-  giveUpAll(why: string): void {
+  giveUpAll(how: Ending): void {
     const all = this.rounds.flatMap(({ queries }) => queries).concat(this.waitingLocal, this.gathered);
     this.rounds = [];
     this.waitingLocal = [];
     this.gathered = [];
     this.unserved = 0;
-    const error = this.member.error('E_STOPPED', `${why}. Ask another member.`, 'not-applied');
+    const error = this.member.error('E_STOPPED', `This member ${how}. Ask another member.`, 'not-applied');
     for (const query of all) this.fail(query, error);
     this.buffered.giveUpAll(error);
     this.streamed.giveUpAll(error);

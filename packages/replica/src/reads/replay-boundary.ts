@@ -20,6 +20,11 @@ export class ReplayBoundary {
     this.startedWallMs = Math.floor(wallMs);
   }
 
+  /** Called when a read index has been applied. */
+  pass(): void {
+    this.isPassed = true;
+  }
+
   /** Called for each applied command, in log order. `isOwn` is true if this process submitted it. */
   isReplayed(stamp: Stamp, isOwn: boolean): boolean {
     this.isPassed ||= isOwn || (stamp.index > this.storedTo && stamp.wallMs >= this.startedWallMs);

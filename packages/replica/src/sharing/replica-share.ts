@@ -23,7 +23,7 @@ interface ShareParts {
 interface SharingMember {
   readonly options: { readonly limits: { readonly core: CoreLimits }; readonly storage: Storage };
   readonly leading: boolean;
-  needsDrain: boolean;
+  requestDrain(): void;
   request(): void;
 }
 
@@ -36,7 +36,7 @@ export class ReplicaShare {
   /** The limits that the core is given. It reads them at each use, so the sizes of its cache and tail can follow the node's load. */
   readonly coreLimits: { -readonly [Name in keyof CoreLimits]: CoreLimits[Name] };
   /** The time of the next trim. Infinity if the replica was not used since the last one. */
-  deadlineMs: number = Number.POSITIVE_INFINITY;
+  private deadlineMs = Number.POSITIVE_INFINITY;
   private readonly member: SharingMember;
   /** The batches that this replica has appended as the leader and not applied yet, and their totals. */
   private readonly appended: { readonly last: Index; readonly bytes: number; readonly isOwn: boolean }[] = [];
@@ -86,7 +86,7 @@ export class ReplicaShare {
     this.isTrimming = now >= this.deadlineMs || (isQuiescent && Number.isFinite(this.deadlineMs));
     if (!this.isTrimming) return false;
     this.coreLimits.appliedBytes = 0;
-    this.member.needsDrain = true;
+    this.member.requestDrain();
     return true;
   }
 
@@ -121,8 +121,12 @@ export class ReplicaShare {
     this.coreLimits.tailBytes = this.pool.journal.grantTail(this.journal, storage.journal.grownBytes(), limits.core.tailBytes);
   }
 
+  nextDeadlineMs(): number {
+    return this.deadlineMs;
+  }
+
   /** Gives everything back, because the replica has stopped or failed. */
-  close(): void {
+  stop(): void {
     const { pool, member } = this;
     this.commands.set(0);
     this.reads.set(0);

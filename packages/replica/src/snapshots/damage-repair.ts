@@ -1,7 +1,8 @@
 import type { ConsensusError, Failure, ScrubEvent } from '@quorate/interface';
-import type { Apply } from '../apply/apply.ts';
+import type { AppliedState } from '../apply/applied-state.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { Proposals } from '../commands/proposals.ts';
+import type { Uses } from '../components.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import type { Snapshots } from './snapshots.ts';
@@ -12,9 +13,9 @@ const maxFailedSnapshots = 3;
 /** The components of the member that `DamageRepair` uses. */
 interface RepairParts<M> {
   readonly member: Member<M>;
-  readonly apply: Apply<M>;
-  readonly proposals: Proposals<M>;
-  readonly snapshots: Snapshots<M>;
+  readonly apply: AppliedState;
+  readonly proposals: Uses<Proposals<M>, 'submit'>;
+  readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls'>;
 }
 
 /**

@@ -60,7 +60,11 @@ export class LearnerThrottle<M> {
     }
   }
 
-  nextDeadlineMs(): number {
+  get isWaiting(): boolean {
+    return this.waiting.length > 0;
+  }
+
+  get controlDeadlineMs(): number {
     const [first] = this.waiting;
     if (first === undefined) return Number.POSITIVE_INFINITY;
     const { allowance, refilledAtMs, bytesPerMs, idleAtMs } = this.bucket;

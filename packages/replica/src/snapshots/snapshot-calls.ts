@@ -33,14 +33,14 @@ export class SnapshotCalls<M> {
     return this.calls.length > 0;
   }
 
-  get deadlineMs(): number {
+  nextDeadlineMs(): number {
     return this.calls.length === 0 ? Number.POSITIVE_INFINITY : Math.min(...this.calls.map(({ deadlineMs }) => deadlineMs));
   }
 
   begin(index: Index, deadlineMs: number, done: SnapshotDone): void {
     const { member } = this;
-    if (member.state !== 'running')
-      return done(member.error(member.notRunningCode, `this member is ${member.state}.`, 'not-applied'), undefined);
+    const notRunning = member.notRunning('');
+    if (notRunning !== undefined) return done(notRunning, undefined);
     if (this.calls.length >= maxCalls)
       return done(member.error('E_OVERLOADED', 'too many calls wait for a snapshot. Try again later.', 'not-applied'), undefined);
     this.calls.push({ index, deadlineMs, done });

@@ -1,7 +1,7 @@
 import { isFailure } from '@quorate/interface';
 import type { LinkId, MemberId, SnapshotChunk, SnapshotMeta, SnapshotWriter } from '@quorate/interface';
 import { isCheckpointId } from '@quorate/interface/internal';
-import type { Links } from '../peers/links.ts';
+import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import { snapshotResidue } from './snapshot-format.ts';
 import type { Snapshots } from './snapshots.ts';
@@ -36,8 +36,8 @@ interface Pull {
  */
 export class SnapshotPull<M> {
   private readonly member: Member<M>;
-  private readonly links: Links<M>;
-  private readonly snapshots: Pick<Snapshots<M>, 'known' | 'arriving'>;
+  private readonly links: PeerLinks;
+  private readonly snapshots: Pick<Snapshots<M>, 'received'>;
   private pull: Pull | undefined;
   /**
    * On a node: until when the slot is kept after a superseded checkpoint was denied. The author has pinned the one that is offered next, and
@@ -45,7 +45,7 @@ export class SnapshotPull<M> {
    */
   private slotKeptUntilMs = Number.POSITIVE_INFINITY;
 
-  constructor(member: Member<M>, links: Links<M>, snapshots: Pick<Snapshots<M>, 'known' | 'arriving'>) {
+  constructor(member: Member<M>, links: PeerLinks, snapshots: Pick<Snapshots<M>, 'received'>) {
     this.member = member;
     this.links = links;
     this.snapshots = snapshots;
@@ -82,7 +82,6 @@ export class SnapshotPull<M> {
       hasBegun: false,
     };
     this.pull = pull;
-    this.snapshots.arriving = meta.id;
     this.begin(pull);
   }
 
@@ -107,7 +106,6 @@ export class SnapshotPull<M> {
   cancel(keepsSlot = false): void {
     this.pull?.writer?.abort();
     this.pull = undefined;
-    this.snapshots.arriving = undefined;
     this.slotKeptUntilMs = Number.POSITIVE_INFINITY;
     if (!keepsSlot) this.member.share?.pool.receiving.release(this.member);
   }
@@ -207,9 +205,8 @@ export class SnapshotPull<M> {
           return;
         }
         this.pull = undefined;
-        this.snapshots.arriving = undefined;
         member.share?.pool.receiving.release(member);
-        this.snapshots.known.set(result.id, result);
+        this.snapshots.received(result);
         member.counters.snapshotsReceived += 1;
         member.emit({ type: 'snapshot', stage: 'received', meta: result });
         // The core now decides how the snapshot changes its log, and writes the mark. The state is replaced only after that.
@@ -251,7 +248,7 @@ export class SnapshotPull<M> {
     if (now >= this.slotKeptUntilMs) this.cancel();
     if (pull?.hasBegun === false) this.begin(pull);
     else if (pull !== undefined && member.share !== undefined) this.ask(pull);
-    if (pull === undefined || pull.link === 0 || now < this.nextDeadlineMs()) return;
+    if (pull === undefined || pull.link === 0 || now < this.controlDeadlineMs) return;
     const silent = this.links.peerOf(pull.link);
     pull.link = 0;
     if (silent !== undefined) pull.without.add(silent);
@@ -259,7 +256,11 @@ export class SnapshotPull<M> {
     this.ask(pull);
   }
 
-  nextDeadlineMs(): number {
+  get isWaiting(): boolean {
+    return this.pull !== undefined || Number.isFinite(this.slotKeptUntilMs);
+  }
+
+  get controlDeadlineMs(): number {
     const { pull } = this;
     if (pull === undefined || pull.link === 0) return this.slotKeptUntilMs;
     return pull.askedAtMs + this.member.options.limits.snapshotPatienceMs;

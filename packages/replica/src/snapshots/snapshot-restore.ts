@@ -96,11 +96,7 @@ export class SnapshotRestore<M> {
 
   private feed(): void {
     if (this.over) return;
-    const { checkpoints } = this.setting;
-    if (checkpoints !== undefined && checkpoints.pressure() >= checkpoints.restoreLimit) {
-      checkpoints.resume = () => this.feed();
-      return;
-    }
+    if (this.setting.checkpoints?.defersRestore(() => this.feed()) === true) return;
     const until = this.member.now() + this.member.options.limits.sliceMs;
     while (this.chunk.length > 0) {
       const bytes = this.chunk.subarray(0, feedBytes);

@@ -1,8 +1,9 @@
 import { isFailure } from '@quorate/interface';
 import type { LinkId, SnapshotRead } from '@quorate/interface';
 import { isCheckpointId } from '@quorate/interface/internal';
+import type { Uses } from '../components.ts';
 import type { LearnerThrottle } from './learner-throttle.ts';
-import type { Links } from '../peers/links.ts';
+import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import type { Snapshots } from './snapshots.ts';
 
@@ -11,14 +12,19 @@ const lostFile = new Set(['E_SNAP_DAMAGED', 'E_SNAP_MISSING', 'E_DISK_MISSING', 
 /** Serves chunks of stored snapshots to other members, at most `limits.snapshotReads` at a time. */
 export class SnapshotServe<M> {
   private readonly member: Member<M>;
-  private readonly links: Links<M>;
-  private readonly snapshots: Snapshots<M>;
-  private readonly throttle: LearnerThrottle<M>;
+  private readonly links: PeerLinks;
+  private readonly snapshots: Readonly<Snapshots<M>>;
+  private readonly throttle: Uses<LearnerThrottle<M>, 'admit'>;
   /** The latest throttled request on each link. A new request replaces the earlier one, which the peer has given up on. */
   private readonly waiting = new Map<LinkId, SnapshotRead>();
   private reading = 0;
 
-  constructor(member: Member<M>, links: Links<M>, snapshots: Snapshots<M>, throttle: LearnerThrottle<M>) {
+  constructor(
+    member: Member<M>,
+    links: PeerLinks,
+    snapshots: Readonly<Snapshots<M>>,
+    throttle: Uses<LearnerThrottle<M>, 'admit'>,
+  ) {
     this.member = member;
     this.links = links;
     this.snapshots = snapshots;
@@ -60,7 +66,7 @@ export class SnapshotServe<M> {
     }
     if (this.reading >= limits.snapshotReads) return; // Drop the request. The peer will time out, and retry here or at another member.
     this.reading += 1;
-    snapshots.servedAtMs.set(meta.id, member.now());
+    snapshots.served(meta.id);
     storage.snapshots.read(meta.id, request.offset, request.maxBytes, (chunk, known) =>
       member.post(() => {
         this.reading -= 1;

@@ -3,6 +3,7 @@ import type { CoreLimits, Failure, Index, SnapshotMeta, SnapshotWriter, WriteNum
 import type { Apply } from '../apply/apply.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
 import { Checkpoints } from '../checkpoints/checkpoints.ts';
+import type { JournalWriter } from '../journal-writer.ts';
 import type { Member } from '../member.ts';
 import { DiskGuard } from './disk-guard.ts';
 import { replicaStateOf } from './replica-state-of.ts';
@@ -16,6 +17,14 @@ import { SnapshotSlices } from './snapshot-slices.ts';
 const timeShareDivisor = 4;
 /** If no command was applied for this long, a snapshot is taken at full speed. */
 const idleMs = 100;
+
+interface SnapshotWiring<M> {
+  readonly writer: Pick<JournalWriter<M>, 'markForCore'>;
+  /** Returns the id of the snapshot that is being downloaded, if any. */
+  arriving(): string | undefined;
+  /** Called after the state was replaced. */
+  restored(): void;
+}
 
 /** The state of a snapshot that is being written. */
 interface Taking {
@@ -44,13 +53,7 @@ export class Snapshots<M> {
   current: SnapshotMeta | undefined;
   /** Finished snapshots that peers may fetch, by id. */
   readonly known: Map<string, SnapshotMeta> = new Map();
-  readonly servedAtMs: Map<string, number> = new Map();
-  /** The id of the snapshot that is being downloaded, if any. */
-  arriving: string | undefined;
-  /** Called after the state was replaced. */
-  onRestored: () => void = () => {};
-  /** See `JournalWriter.markForCore`. */
-  markForCore: (meta: SnapshotMeta, done: () => void) => boolean = () => false;
+  private readonly servedAtMs = new Map<string, number>();
   /** The limits that the core is given. It reads them at each use, so the entries kept before a snapshot can follow the free space. */
   readonly coreLimits: CoreLimits & { tailBytes: number };
   readonly guard: DiskGuard<M>;
@@ -58,7 +61,8 @@ export class Snapshots<M> {
   /** Defined if the state is on disk. It then takes the place of the snapshots that this class would write. */
   readonly checkpoints: Checkpoints<M> | undefined;
   private readonly member: Member<M>;
-  private readonly apply: Apply<M>;
+  private readonly apply: Readonly<Apply<M>>;
+  private readonly wiring: SnapshotWiring<M>;
   private readonly schedule: SnapshotSchedule;
   private marks: { meta: SnapshotMeta; gate: WriteNumber }[] = [];
   private taking: Taking | undefined;
@@ -73,9 +77,10 @@ export class Snapshots<M> {
   /** The first index of the last journal read that failed, or 0 once a snapshot was begun to cover it. */
   private unreadable: Index = 0;
 
-  constructor(member: Member<M>, apply: Apply<M>) {
+  constructor(member: Member<M>, apply: Readonly<Apply<M>>, wiring: SnapshotWiring<M>) {
     this.member = member;
     this.apply = apply;
+    this.wiring = wiring;
     this.coreLimits = member.share?.coreLimits ?? { ...member.options.limits.core };
     this.guard = new DiskGuard(member, this);
     this.calls = new SnapshotCalls(member);
@@ -104,6 +109,16 @@ export class Snapshots<M> {
     this.current = meta;
     this.lastIndex = meta?.index ?? 0;
     if (meta !== undefined) this.known.set(meta.id, meta);
+  }
+
+  /** Keeps a downloaded snapshot until the core has marked it. */
+  received(meta: SnapshotMeta): void {
+    this.known.set(meta.id, meta);
+  }
+
+  /** Keeps a snapshot for a while, because a peer is downloading it. */
+  served(id: string): void {
+    this.servedAtMs.set(id, this.member.now());
   }
 
   /** Starts a snapshot that is due, or continues one. Called once per turn. */
@@ -292,7 +307,7 @@ export class Snapshots<M> {
     this.known.set(meta.id, meta);
     member.counters.snapshotsTaken += 1;
     member.emit({ type: 'snapshot', stage: 'taken', meta });
-    if (!this.markForCore(meta, () => this.adopt(meta))) member.step({ type: 'snapshotTaken', meta });
+    if (!this.wiring.writer.markForCore(meta, () => this.adopt(meta))) member.step({ type: 'snapshotTaken', meta });
   }
 
   /** On a node: frees the slot, and accounts for the entries that stay in the journal besides a new snapshot at `index`. */
@@ -333,7 +348,7 @@ export class Snapshots<M> {
    */
   marked(meta: SnapshotMeta, gate: WriteNumber): void {
     this.marks.push({ meta, gate });
-    if (meta.index > this.apply.applied) this.apply.paused = true;
+    this.apply.awaitSnapshot(meta.index);
   }
 
   release(durable: WriteNumber): void {
@@ -373,10 +388,9 @@ export class Snapshots<M> {
       this.restoring = undefined;
       this.restore = undefined;
       this.apply.restored(meta.index, state);
-      this.apply.paused = this.marks.some((mark) => mark.meta.index > meta.index);
       this.member.emit({ type: 'snapshot', stage: 'restored', meta });
       this.member.step({ type: 'applied', index: meta.index });
-      this.onRestored();
+      this.wiring.restored();
     });
     this.restore.begin();
   }
@@ -388,7 +402,8 @@ export class Snapshots<M> {
     const keep = new Set<string>();
     if (this.current !== undefined) keep.add(this.current.id);
     for (const { meta } of this.marks) keep.add(meta.id);
-    if (this.arriving !== undefined) keep.add(this.arriving);
+    const arriving = this.wiring.arriving();
+    if (arriving !== undefined) keep.add(arriving);
     // Keep finished snapshots that are newer than the current one, because the core may be about to mark them.
     for (const { id, index } of this.known.values()) if (index > (this.current?.index ?? 0)) keep.add(id);
     if (this.taking !== undefined) keep.add(this.taking.meta.id);

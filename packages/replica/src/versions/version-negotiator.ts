@@ -1,9 +1,10 @@
 import { failure } from '@quorate/interface';
 import type { MemberId, RoleChange } from '@quorate/interface';
+import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import type { Apply } from '../apply/apply.ts';
 import { versionAtCreation } from './disk-version.ts';
-import type { Links } from '../peers/links.ts';
+import type { PeerLinks } from '../peers/links.ts';
 import { upgradeAdvice } from '../apply/machine-problems.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
@@ -15,10 +16,10 @@ import { envelopeKinds } from '../apply/envelope.ts';
 /** The components of the member that `VersionNegotiator` uses. */
 export interface VersionParts<M> {
   readonly member: Member<M>;
-  readonly admission: PeerAdmission<M>;
-  readonly links: Links<M>;
-  readonly apply: Apply<M>;
-  readonly proposals: Proposals<M>;
+  readonly admission: Uses<PeerAdmission<M>, 'config' | 'machineOf' | 'hasMet'>;
+  readonly links: PeerLinks;
+  readonly apply: Uses<Apply<M>, 'isBeforeFirstCommand'>;
+  readonly proposals: Uses<Proposals<M>, 'proposeOwn'>;
 }
 
 /**
@@ -31,7 +32,7 @@ export interface VersionParts<M> {
  */
 export class VersionNegotiator<M> {
   /** The time at which to retry a proposal that the core has rejected or that is undecided, or Infinity if there is none. */
-  deadlineMs: number = Number.POSITIVE_INFINITY;
+  controlDeadlineMs: number = Number.POSITIVE_INFINITY;
   private readonly parts: VersionParts<M>;
   /** The proposal in flight. It is applied unless the core rejects it or the role changes. */
   private proposed: { readonly version: number; readonly role: RoleChange | undefined } | undefined;
@@ -39,6 +40,10 @@ export class VersionNegotiator<M> {
 
   constructor(parts: VersionParts<M>) {
     this.parts = parts;
+  }
+
+  get isWaiting(): boolean {
+    return this.parts.member.versionInForce < this.parts.member.options.stateMachine.version;
   }
 
   /**
@@ -68,19 +73,19 @@ export class VersionNegotiator<M> {
   /** Proposes a version if one is due. Called once per turn, before commands are proposed. */
   proceed(now: number): void {
     const { member, proposals } = this.parts;
-    if (now >= this.deadlineMs) {
-      this.deadlineMs = Number.POSITIVE_INFINITY;
+    if (now >= this.controlDeadlineMs) {
+      this.controlDeadlineMs = Number.POSITIVE_INFINITY;
       this.proposed = undefined;
     }
     const version = this.dueVersion();
-    if (version === 'undecided') this.deadlineMs = Math.min(this.deadlineMs, now + member.options.limits.retryMs);
+    if (version === 'undecided') this.controlDeadlineMs = Math.min(this.controlDeadlineMs, now + member.options.limits.retryMs);
     if (typeof version !== 'number' || member.role?.settled !== true) return;
     if (this.proposed?.role === member.role && this.proposed.version > member.versionInForce) return;
     this.proposed = { version, role: member.role };
     proposals.proposeOwn(
       envelopeKinds.useVersion,
       version,
-      () => (this.deadlineMs = member.now() + member.options.limits.retryMs),
+      () => (this.controlDeadlineMs = member.now() + member.options.limits.retryMs),
     );
   }
 

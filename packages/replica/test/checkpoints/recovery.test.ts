@@ -31,7 +31,7 @@ test("a member on disk does not limit the others' state to its memory", () => {
   const { cluster } = durableCluster(kind, {}, [2]);
   const limit = { heapBytes: 1, totalBytes: 1 };
   const announced = [1, 2].map((id) => {
-    const { memory } = cluster.node(id).replica as MemberRuntime<unknown>;
+    const { memory } = (cluster.node(id).replica as MemberRuntime<unknown>).parts.member;
     memory.limitBy({ limit, noteChange() {} } as unknown as MemoryBudget);
     return memory.announcedLimit;
   });

@@ -6,14 +6,14 @@ import type { EraParts } from '../../src/eras/era-parts.ts';
 import { configOf, eraAfter } from '../fixtures/sample-era.ts';
 
 function scene() {
-  const member = { eraNumber: 0, protocols: { require: vi.fn<(era: unknown, done: () => void) => void>() } };
+  const member = { protocols: { eraNumber: 0, require: vi.fn<(era: unknown, done: () => void) => void>() } };
   const pull = { meta: undefined as object | undefined, receive: vi.fn<() => void>() };
   return { member, pull, apply: { unapplied: 0 }, conversion: { isActive: false } };
 }
 
 test.each<[string, number, (parts: ReturnType<typeof scene>) => unknown]>([
   ['nothing has happened', 1, () => undefined],
-  ['the member has entered that era', 0, ({ member }) => (member.eraNumber = 1)],
+  ['the member has entered that era', 0, ({ member }) => (member.protocols.eraNumber = 1)],
   ['the member has begun to convert', 0, ({ conversion }) => (conversion.isActive = true)],
   ['another download has begun', 0, ({ pull }) => (pull.meta = {})],
   ['entries have arrived, which may end with the seal', 0, ({ apply }) => (apply.unapplied = 1)],
@@ -30,7 +30,7 @@ test.each<[string, number, (parts: ReturnType<typeof scene>) => unknown]>([
 function source() {
   const meta = { configs: [configOf(1, 2)], core: new Uint8Array(0) };
   const member = {
-    era: eraAfter(7),
+    protocols: { era: eraAfter(7) },
     isBetweenCores: false,
     now: () => 0,
     core: { metaAt: () => meta },
@@ -62,7 +62,7 @@ test('after a failed snapshot nothing is offered, and the next one waits', () =>
   expect(begun).toHaveLength(1);
 });
 
-test.each([{ isBetweenCores: true }, { era: eraAfter(9) }])(
+test.each([{ isBetweenCores: true }, { protocols: { era: eraAfter(9) } }])(
   'no snapshot is offered for an era that has ended meanwhile (%#)',
   (change) => {
     const { member, begun, offers, catchUp } = source();

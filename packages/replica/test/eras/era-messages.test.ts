@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { CoreSwap } from '../../src/eras/conversion.ts';
 import { decodeEraMessage } from '../../src/eras/era-messages.ts';
 import type { EraParts } from '../../src/eras/era-parts.ts';
 import { encodeJson } from '../../src/eras/era.ts';
@@ -47,7 +46,7 @@ test('bytes that are no JSON are malformed', () => {
 });
 
 test('a member reports a malformed message, so that its link is closed', () => {
-  const parts = { member: { eraNumber: 0, options: { graceMs: 1000 } } };
-  const eras = new Eras(parts as EraParts<unknown>, {} as CoreSwap<unknown>);
+  const parts = { member: { protocols: { eraNumber: 0 }, options: { graceMs: 1000 } } };
+  const eras = new Eras(parts as EraParts<unknown>);
   expect([0, -1].map((yours) => eras.take(2, encodeJson({ do: 'announce', yours })))).toEqual([true, false]);
 });

@@ -45,29 +45,28 @@ function setUp(): Scenario {
     writeLives: (_lists: unknown, done: () => void) => done(),
     journal: { sequence: 0, met: [] },
   };
+  const members = [1, 2, 3].map((id) => ({ id, name: `n${id}`, peerUrls: [], diskId: '' }));
   const member = {
     options: {
-      core: {},
       self: 1,
       storage,
       transport,
       newLifeId: 1,
       runtimeCodec,
-      codec: jsonCodec('core'),
       graceMs: 1000,
       limits: { gatedBytes: 1e6, heldBytes: 1e6 },
     },
     identity: { incarnation: 1, peerDisks: new Map() },
     counters: newCounters(),
-    staleCheckDone: false,
-    roster: { config: { id: 1 }, peers: () => [] },
+    protocols: { core: {}, codec: jsonCodec('core'), eraNumber: 0 },
+    wakeControl() {},
+    roster: { config: { id: 1, members }, peers: () => [] },
     post: (task: () => void) => task(),
     now: () => nowMs,
     log: (_level: string, text: string) => logged.push(text),
     emit: () => undefined,
     step: () => undefined,
   } as unknown as Member<never>;
-  const members = [1, 2, 3].map((id) => ({ id, name: `n${id}`, peerUrls: [], diskId: '' }));
   const admission = {
     config: { members },
     hello: () => new Uint8Array(0),
@@ -77,9 +76,12 @@ function setUp(): Scenario {
     remember: () => true,
     isMember: () => true,
   } as unknown as PeerAdmission<never>;
-  const tracker = new IncarnationTracker(member);
+  const tracker = new IncarnationTracker(member, {
+    worked: () => links.handshakes.worked(),
+    superseded: (peer) => links.endSuperseded(peer),
+  });
   tracker.begin(0, () => undefined);
-  const links = new Links({ member, admission, tracker });
+  const links = new Links({ member, admission, tracker, listener: () => ({ up() {}, down() {} }) as never });
   links.begin();
   const say = (link: LinkId, message: RuntimeMessage): void =>
     links.frame(link, frameHead(frameTypes.runtime, 0, runtimeCodec.encode(message)));

@@ -45,9 +45,11 @@ class Directory {
     const member = {
       options: { self, storage, transport: { delivery: 'fifo' }, newLifeId: self * 100 + this.incarnation },
       identity: { incarnation: this.incarnation, peerDisks: this.peerDisks },
+      roster: { config: { id: 1, members: [] } },
+      log() {},
       post: (task: () => void) => task(),
     } as unknown as Member<never>;
-    const tracker = new IncarnationTracker(member);
+    const tracker = new IncarnationTracker(member, { worked() {}, superseded() {} });
     tracker.begin(0, () => undefined);
     const told: RuntimeMessage[] = [];
     const admission = { config: { members: [] } } as unknown as PeerAdmission<never>;

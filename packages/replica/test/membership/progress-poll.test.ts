@@ -7,9 +7,15 @@ test.each([
   [[2, 3], undefined],
 ])('a preferred leader of five, with all links up and replies from %j, says that it lacks a quorum: %s', (replying, lacks) => {
   let nowMs = 0;
-  const options = { self: 1, name: 'n1', preferredLeader: 'n1', graceMs: 1000, core: {} };
+  const options = { self: 1, name: 'n1', preferredLeader: 'n1', graceMs: 1000 };
   const poll: ProgressPoll<never> = new ProgressPoll({
-    member: { options, role: { leader: 2 }, diskStall: { isSlow: false }, now: () => nowMs },
+    member: {
+      options,
+      protocols: { core: { abilities: {} } },
+      role: { leader: 2 },
+      diskHealth: { isSlow: false },
+      now: () => nowMs,
+    },
     roster: { config: { voters: [1, 2, 3, 4, 5] }, presences: new Map([2, 3, 4, 5].map((id) => [id, {}])) },
     apply: { applied: 0 },
     links: {

@@ -1,7 +1,7 @@
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { expect, test } from 'vitest';
-import type { Member } from '../../src/member.ts';
+import { type Member, SharedState } from '../../src/member.ts';
 import { History } from '../../src/peers/history.ts';
 import { configOf } from '../fixtures/sample-era.ts';
 
@@ -22,6 +22,9 @@ function scene(identity: object = {}) {
     identity: { member: 1, peerDisks: new Map(), ...identity },
     roster: { config: configOf(1, 2, 3, 4), presences: new Map([...up].map((id) => [id, { takesHistory: true }])) },
     options: { self: 1, storage: { rememberHistory }, history: { candidate: 'f', onStored: (id: string) => reported.push(id) } },
+    wakeControl() {},
+    agreeOnHistory: SharedState.prototype.agreeOnHistory,
+    amendIdentity: SharedState.prototype.amendIdentity,
     post: (task: () => void) => task(),
   };
   const history = new History(member as unknown as Member<unknown>, {

@@ -8,7 +8,9 @@ const lost = [{ type: 'suspect', peer: 2, lost: true }];
 function watching() {
   const inputs: unknown[] = [];
   const member = {
-    options: { self: 1, core: { electionTimeoutMs: 1000 } },
+    options: { self: 1 },
+    protocols: { core: { electionTimeoutMs: 1000 } },
+    wakeControl() {},
     role: { leader: 2 },
     step: (input: unknown) => inputs.push(input),
   };

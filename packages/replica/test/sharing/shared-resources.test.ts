@@ -126,7 +126,7 @@ test('many small copies to learners together keep to the rate of the node', () =
         copy.bytes += maxBytes;
         spent(maxBytes);
       });
-      while (copy.bytes === before) throttle.proceed((nowMs = throttle.nextDeadlineMs()));
+      while (copy.bytes === before) throttle.proceed((nowMs = throttle.controlDeadlineMs));
     }
   }
   expect((nowMs - 1000) / 1000).toBeCloseTo(4, 0);

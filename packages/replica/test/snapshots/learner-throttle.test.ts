@@ -26,7 +26,7 @@ function copy({ peer, loadBytes, roundTripMs = 1, entryBytes = 0 }: Copy): { sec
   const throttle = new LearnerThrottle(member as unknown as Member<object>, apply);
   for (; seen.bytes < 64 * mib && seen.nowMs < 60_000; seen.nowMs++) {
     if (loadBytes > 0) apply.applied++;
-    if (seen.nowMs >= throttle.nextDeadlineMs()) throttle.proceed(seen.nowMs);
+    if (seen.nowMs >= throttle.controlDeadlineMs) throttle.proceed(seen.nowMs);
     if (seen.nowMs !== seen.askAtMs) continue;
     throttle.admit(peer, mib, (maxBytes, spent) => {
       seen.lastPiece = Math.max(maxBytes, entryBytes);

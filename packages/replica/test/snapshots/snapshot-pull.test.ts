@@ -46,7 +46,7 @@ class Scenario {
         if (message.kind === 'snapshot-read') this.asked.push(link - 10);
       },
     };
-    const snapshots = { known: new Map(), arriving: undefined };
+    const snapshots = { received() {} };
     this.pull = new SnapshotPull(member as unknown as Member<object>, links as unknown as Links<object>, snapshots);
   }
 

@@ -33,7 +33,11 @@ class Scenario {
       roster: { config: { learners: [] } },
       options: { stateMachine: {}, storage: { snapshots: files }, host, limits, snapshotCount: 10 },
     } as unknown as Member<object>;
-    this.snapshots = new Snapshots(member, { applied: 1000 } as Apply<object>);
+    this.snapshots = new Snapshots(
+      member,
+      { applied: 1000, awaitSnapshot() {} } as unknown as Apply<object>,
+      { arriving() {} } as never,
+    );
     const links = { peerOf: () => 2, sendRuntime: () => {} } as unknown as Links<object>;
     this.serve = new SnapshotServe(member, links, this.snapshots, new LearnerThrottle(member, { applied: 1000 }));
     this.snapshots.begin(metaAt(10));

@@ -41,7 +41,7 @@ class Scenario {
       machine: { snapshot: () => ({ next }) },
       options: { storage, host, stateMachine: {}, limits: { sliceMs, snapshotGrowthBytes: 0 }, snapshotCount: 10 },
     };
-    this.snapshots = new Snapshots(member as unknown as Member<object>, this.apply as unknown as Apply<object>);
+    this.snapshots = new Snapshots(member as unknown as Member<object>, this.apply as unknown as Apply<object>, {} as never);
     // The start, and the replica's section.
     this.snapshots.work(false);
     this.snapshots.work(false);

@@ -1,10 +1,7 @@
 import type { DurableState } from '@quorate/interface';
-import { checksUntilStall } from '../disk-stall.ts';
 import type { Member } from '../member.ts';
 import type { EngineStatus } from '../replica-status.ts';
-
-/** A call that holds up no command may take this many checks, because an engine that reports no progress may just have much to do. */
-const checksUntilHang = 60;
+import { checksUntilHang, checksUntilStall } from './disk-health.ts';
 
 type Subject = NonNullable<EngineStatus['waitsFor']>;
 
@@ -17,9 +14,8 @@ interface Wait {
 }
 
 /**
- * Notices that a state machine's engine hangs, and has the member withdraw as it does for its journal. The size of a checkpoint is no
- * reason for that: what counts is that commands wait for an engine that makes no progress. All members apply the same commands, so all
- * engines may be slow together. Members therefore withdraw in turn, and only while the others keep a quorum.
+ * Notices that a state machine's engine hangs, and tells `DiskHealth`. The size of a checkpoint does not
+ * matter: what counts is that commands wait for an engine that makes no progress.
  */
 export class EngineWatch<M> {
   private readonly member: Member<M>;
@@ -70,7 +66,7 @@ export class EngineWatch<M> {
   status(): Pick<EngineStatus, 'waitsFor' | 'waitedMs'> {
     const [longest] = [...this.waits.values()].toSorted((a, b) => b.checks - a.checks);
     if (longest === undefined) return { waitedMs: 0 };
-    return { waitsFor: longest.subject, waitedMs: longest.checks * this.member.diskStall.checkMs };
+    return { waitsFor: longest.subject, waitedMs: longest.checks * this.member.diskHealth.checkMs };
   }
 
   private begin(kind: 'call' | 'pressure' | 'preload', subject: Subject): void {
@@ -78,7 +74,7 @@ export class EngineWatch<M> {
     const { member } = this;
     const wait: Wait = { subject, checks: 0, progress: this.progress() };
     const arm = (): void => {
-      wait.timer = member.options.host.at(member.now() + member.diskStall.checkMs, () => {
+      wait.timer = member.options.host.at(member.now() + member.diskHealth.checkMs, () => {
         // Only a leader preloads, and only a call can outlast its member. That is reported once.
         const isOver =
           kind === 'preload' ? !this.hasLoadedSinceCheck : !member.alive && (kind !== 'call' || wait.checks >= checksUntilStall);
@@ -97,9 +93,9 @@ export class EngineWatch<M> {
     const progress = this.progress();
     wait.checks = Object.is(progress, wait.progress) ? wait.checks + 1 : 0;
     wait.progress = progress;
-    if (wait.checks === 0) return member.diskStall.note(wait, undefined);
+    if (wait.checks === 0) return member.diskHealth.note(wait, undefined);
     const what = wait.subject === 'pressure' ? 'has held back commands' : `has not finished its ${wait.subject}`;
-    const cause = `the engine of ${member.options.stateMachine.name} ${what}, and has shown no progress for ${wait.checks * member.diskStall.checkMs} ms`;
+    const cause = `the engine of ${member.options.stateMachine.name} ${what}, and has shown no progress for ${wait.checks * member.diskHealth.checkMs} ms`;
     if (isCall && wait.checks === checksUntilStall) member.log('warn', `${cause}. Check the engine's disk.`);
     // A call may wait for space. The member then refuses growth, and must stay available for deletions. An export matters only once it
     // keeps a checkpoint from relieving the pressure.
@@ -107,8 +103,9 @@ export class EngineWatch<M> {
     const holdLimit = wait.subject === 'pressure' ? this.holdChecks : checksUntilStall;
     const lateChecks = wait.checks - (isCall ? checksUntilHang : holdLimit);
     // A leader that is needed for the quorum cannot withdraw. It can still vote as a follower, while a working member serves the reads.
-    if (!isCall && member.leading && wait.checks % checksUntilHang === 0) member.diskStall.handOver(cause);
-    return lateChecks >= 0 && lateChecks >= member.diskStall.engineRank() ? member.diskStall.note(wait, cause) : undefined;
+    if (!isCall && member.leading && wait.checks % checksUntilHang === 0)
+      member.post(() => member.diskHealth.handOverUnsettled(cause));
+    return member.diskHealth.engineWaited(wait, lateChecks, cause);
   }
 
   private end(kind: 'call' | 'pressure' | 'preload'): void {
@@ -116,7 +113,7 @@ export class EngineWatch<M> {
     if (wait === undefined) return;
     this.waits.delete(kind);
     wait.timer?.cancel();
-    this.member.diskStall.note(wait, undefined);
+    this.member.diskHealth.note(wait, undefined);
   }
 
   private progress(): number | undefined {

@@ -1,0 +1,151 @@
+import type { LinkId, MemberId } from '@quorate/interface';
+import { Apply } from './apply/apply.ts';
+import { DataOwner } from './apply/data-owner.ts';
+import { StateComparison } from './apply/state-comparison.ts';
+import { StateCapture } from './backup/state-capture.ts';
+import { NativeClientServer } from './clients/native-client-server.ts';
+import { CallerCommands } from './commands/caller-commands.ts';
+import { ClusterClock } from './commands/cluster-clock.ts';
+import { DrainingLink } from './commands/draining-link.ts';
+import { ForwardedBatches } from './commands/forwarded-batches.ts';
+import { Forwarding } from './commands/forwarding.ts';
+import { createWaiters, Proposals } from './commands/proposals.ts';
+import { TenureManager } from './commands/tenure-manager.ts';
+import { Components } from './components.ts';
+import { ControlPlane } from './control-plane.ts';
+import { CoreDriver } from './core-driver.ts';
+import { JournalWatch } from './disk-health/journal-watch.ts';
+import { Eras } from './eras/eras.ts';
+import { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
+import { JournalWriter } from './journal-writer.ts';
+import { FirstCampaign } from './leadership/first-campaign.ts';
+import { SharedState } from './member.ts';
+import { JoinRequests } from './membership/join-requests.ts';
+import { Membership } from './membership/membership.ts';
+import { PeerAdmission } from './peers/admission.ts';
+import { Links } from './peers/links.ts';
+import { PeerMessages } from './peers/peer-messages.ts';
+import { CatchUp } from './reads/catch-up.ts';
+import { Reads } from './reads/reads.ts';
+import type { ResolvedOptions } from './replica-options.ts';
+import { Shutdown } from './shutdown.ts';
+import { DamageRepair } from './snapshots/damage-repair.ts';
+import { LearnerThrottle } from './snapshots/learner-throttle.ts';
+import { SnapshotPull } from './snapshots/snapshot-pull.ts';
+import { SnapshotServe } from './snapshots/snapshot-serve.ts';
+import { Snapshots } from './snapshots/snapshots.ts';
+import { Startup } from './startup.ts';
+import { Turn } from './turn.ts';
+import { VersionNegotiator } from './versions/version-negotiator.ts';
+
+/** The components that the calls of a replica and the functions here use. */
+export interface MemberParts<M> {
+  readonly member: SharedState<M>;
+  readonly turn: Turn<M>;
+  readonly messages: PeerMessages<M>;
+  readonly control: ControlPlane<M>;
+  readonly links: Links<M>;
+  readonly tracker: IncarnationTracker<M>;
+  readonly apply: Apply<M>;
+  readonly proposals: Proposals<M>;
+  readonly commands: CallerCommands<M>;
+  readonly tenures: TenureManager<M>;
+  readonly reads: Reads<M>;
+  readonly catchUp: CatchUp<M>;
+  readonly snapshots: Snapshots<M>;
+  readonly pull: SnapshotPull<M>;
+  readonly captures: StateCapture<M>;
+  readonly membership: Membership<M>;
+  readonly campaign: FirstCampaign<M>;
+  readonly versions: VersionNegotiator<M>;
+  readonly comparison: StateComparison<M>;
+  readonly eras: Eras<M> | undefined;
+  readonly clientServer: NativeClientServer<M> | undefined;
+  readonly startup: Startup<M>;
+  readonly shutdown: Shutdown<M>;
+}
+
+/**
+ * Creates the components of one member. Each gets the earlier components that it uses as values, and the later ones as functions, which
+ * its constructor must not call. In the objects here spreads come last, because V8 would otherwise give each member its own hidden classes.
+ */
+export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
+  const isSealing = (): boolean => eras?.sealing.isActive === true;
+  const base = assembleBase(options, () => parts);
+  const { member, apply, tracker, links, snapshots, throttle, proposals, reads } = base;
+
+  const tenures = new TenureManager(member, apply, proposals);
+  const versions = new VersionNegotiator<M>(base);
+  const comparison = new StateComparison<M>(base);
+  const catchUp = new CatchUp<M>(base);
+  const membership = new Membership<M>({ member, roster: member.roster, tracker, links, apply, reads, catchUp, isSealing });
+  const { cutLink } = membership.leadership;
+  const clientServer = options.clientTransport && new NativeClientServer<M>(options.clientTransport, base, cutLink);
+  const [repair, draining, journalWatch] = [new DamageRepair(base), new DrainingLink(base), new JournalWatch(base)];
+  const services = { tenures, versions, comparison, catchUp, membership, clientServer, repair, draining, ...base };
+
+  const driver = new CoreDriver<M>(services);
+  const receive = (link: LinkId, frame: Uint8Array): void => turn.receive(link, frame);
+  const listenToJournal = (): void => turn.listenToJournal();
+  const [owner, joins] = [new DataOwner(member), new JoinRequests(services)];
+  const startup = new Startup<M>({ owner, joins, receive, listenToJournal, ...services });
+  const shutdown: Shutdown<M> = new Shutdown({ startup, stopComponents: () => components.end('stopped'), ...services });
+  // The groups of a node keep their protocol.
+  const eras = member.share === undefined ? new Eras<M>({ driver, startup, ...services }) : undefined;
+  const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands());
+  const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
+  const [commands, captures] = [new CallerCommands(proposals, tenures), new StateCapture<M>(services)];
+  const all = { driver, journalWatch, startup, shutdown, eras, forwarded, serve, campaign, commands, captures, ...services };
+
+  const nested = [member.share, cutLink, snapshots.calls, snapshots.checkpoints?.exports, snapshots.checkpoints?.scrub];
+  const components = new Components([...nested, ...Object.values(all)]);
+  const control = new ControlPlane<M>(all, components);
+  const turn = new Turn<M>({ components, control, ...all });
+  const parts: MemberParts<M> = { turn, control, messages: new PeerMessages<M>(all), ...all };
+  return parts;
+}
+
+/** Creates the components that commands and reads pass through. */
+function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M>) {
+  const linkedPeers = (): readonly MemberId[] => links.peers();
+  const member: SharedState<M> = new SharedState(options, {
+    schedule: () => later().turn.request(),
+    post: (task) => later().turn.receive(0, task),
+    rosterChanged: () => later().membership.rosterChanged(),
+    linkedPeers,
+    transferLeadership: (now) => later().membership.leadership.transfers.start(0, now) === undefined,
+  });
+  const waiters = createWaiters(member);
+  const applied = options.compareStatesEvery > 0 ? (ordinal: number) => later().comparison.applied(ordinal) : undefined;
+  const apply: Apply<M> = new Apply(member, waiters, { applied, tenureBegun: () => later().tenures.begun() });
+  const admission = new PeerAdmission(member, { commandIds: apply.commandIds, linkedPeers });
+  const superseded = (peer: MemberId): void => links.endSuperseded(peer);
+  const tracker = new IncarnationTracker(member, { worked: () => links.handshakes.worked(), superseded });
+  const links: Links<M> = new Links({ member, admission, tracker, listener: () => later().messages });
+  const writer = new JournalWriter(member, tracker);
+  const snapshots: Snapshots<M> = new Snapshots(member, apply, {
+    writer,
+    arriving: () => pull.meta?.id,
+    restored: () => restored(later()),
+  });
+  const pull = new SnapshotPull(member, links, snapshots);
+  const throttle = new LearnerThrottle(member, apply);
+  const forwarding = new Forwarding(member, links);
+  const clock = new ClusterClock();
+  const [disk, engineWatch] = [snapshots.guard, snapshots.checkpoints?.watch];
+  const proposals = new Proposals<M>({ member, apply, links, writer, waiters, clock, forwarding, disk, engineWatch });
+  const isJoining = (): boolean => later().membership.joining.isActive;
+  const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice: () => later().membership.joiningAdvice() });
+  const commands = { clock, forwarding, proposals };
+  return { member, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
+}
+
+/** Called after a peer's snapshot has replaced the state. */
+function restored<M>({ captures, tenures, proposals, reads, eras }: MemberParts<M>): void {
+  captures.restored();
+  tenures.restored();
+  // Commands that the snapshot covers are never applied on this member, so their callers would get no reply. Treat them as if
+  // the leader had been lost.
+  proposals.lost((done) => reads.confirm(done));
+  eras?.conversion.restored();
+}

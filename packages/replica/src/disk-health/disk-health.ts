@@ -1,0 +1,179 @@
+import type { MemberId } from '@quorate/interface';
+import { hasFixedLeader, hasQuorum } from '@quorate/interface/internal';
+import type { Member } from '../member.ts';
+import { isChanging } from '../membership/steps.ts';
+
+/** A disk has stalled once a write has stayed pending for this many checks, which are an election timeout apart. */
+export const checksUntilStall = 5;
+/** A call of the engine that holds up no command may take this many checks, because an engine that reports no progress may just have much to do. */
+export const checksUntilHang = 60;
+/** A leader hands over after this many consecutive checks at which only its own disk was behind. */
+const checksUntilTransfer = 3;
+/** It then declines leadership until its disk has kept up for this many checks, because a slow disk looks healthy between bursts. */
+const checksUntilRecovery = 30;
+/** A healthy disk under load may take a second for a sync, however short the election timeout is. */
+const minCheckMs = 400;
+
+/** The reason with which a member closes and refuses links while its disk is stalled. */
+export const stalledReason = 'E_DISK_STALLED: the disk of the refusing end does not complete writes. Check that disk.';
+/** The text with which it refuses calls. Their code is `E_NO_LEADER`, at which all clients turn to another member. */
+export const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
+
+type Target = Pick<DiskHealth<unknown>, 'report' | 'rank'> & { slowUntilMs?: number };
+
+/** What the verdicts need from the rest of the member. */
+export interface DiskPeers {
+  linkedPeers(): readonly MemberId[];
+  /** Returns false if no voter can take over now. */
+  transferLeadership(now: number): boolean;
+}
+
+/**
+ * Decides what a member does about a bad disk, from what `JournalWatch` and `EngineWatch` measure. With a slow disk it gives up leadership.
+ * With a stalled disk it would still answer heartbeats, so it withdraws by itself, and its peers treat it as down. It does not exit,
+ * because all disks of a cluster may stall together and then return.
+ */
+export class DiskHealth<M> {
+  /** True while this member must close its links and refuse calls. */
+  isStalled = false;
+  readonly checkMs: number;
+  /** The time until which the disk counts as slow. On a node, the directory's replica keeps it for all groups. */
+  slowUntilMs: number = Number.NEGATIVE_INFINITY;
+  private readonly member: Member<M>;
+  private readonly peers: DiskPeers;
+  /** What has stalled in this member, and the text that says so. */
+  private readonly causes = new Map<object, string>();
+  /** What has stalled in this member or in the other replicas of its node. */
+  private readonly witnesses = new Set<object>();
+  /** The witness of `noteOverflow`. */
+  private readonly overflow = {};
+  private journalTarget: Target = this;
+  private engineTarget: Target = this;
+  private attempts = 0;
+
+  constructor(member: Member<M>, peers: DiskPeers) {
+    this.member = member;
+    this.peers = peers;
+    this.checkMs = Math.max(minCheckMs, member.protocols.core.electionTimeoutMs ?? 1000);
+  }
+
+  /**
+   * Lets the directory's replica withdraw in place of this one, which takes the whole node with it. An engine that is not the node's says
+   * nothing about the other groups, so only this replica withdraws for it.
+   */
+  delegate(target: Target, sharesEngine: boolean): void {
+    this.journalTarget = target;
+    if (sharesEngine) this.engineTarget = target;
+    for (const [witness, cause] of this.causes) {
+      if (this.targetOf(witness) === this) continue;
+      this.report(witness, false);
+      target.report(witness, true, cause);
+    }
+  }
+
+  /** True while this member declines leadership, because its disk has recently fallen behind. */
+  get isSlow(): boolean {
+    return this.member.now() < (this.journalTarget.slowUntilMs ?? Number.NEGATIVE_INFINITY);
+  }
+
+  /** Withdraws the node while more entries wait for its disk than it may keep in memory. */
+  noteOverflow(isOver: boolean): void {
+    this.note(this.overflow, isOver ? 'too many entries wait for the disk' : undefined);
+  }
+
+  /** Takes the number of checks for which the journal has completed no write. */
+  journalWaited(checks: number): void {
+    this.note(this, checks >= checksUntilStall ? `the disk has completed no write for ${checks * this.checkMs} ms` : undefined);
+  }
+
+  /** Called at a check at which committed entries wait for the disk. For the last `checks` checks, no other disk was behind. */
+  journalLagged(checks: number, now: number): void {
+    if (checks >= checksUntilTransfer || this.isSlow) this.journalTarget.slowUntilMs = now + checksUntilRecovery * this.checkMs;
+  }
+
+  /** Transfers leadership if a lag of so many checks calls for that. Returns true if a transfer has begun. */
+  handOverIfSlow(checks: number, now: number): boolean {
+    if (checks < checksUntilTransfer || !this.mayHandOver || !this.peers.transferLeadership(now)) return false;
+    this.member.log(
+      'warn',
+      'transferring leadership, because the disk has fallen behind those of the followers. Check the disk.',
+    );
+    return true;
+  }
+
+  /**
+   * Takes by how many checks the engine is late. All members apply the same commands, so all engines may be slow together. Members therefore
+   * withdraw in turn, and only while the others keep a quorum.
+   */
+  engineWaited(witness: object, lateChecks: number, cause: string): void {
+    if (lateChecks >= this.engineTarget.rank()) this.note(witness, cause);
+  }
+
+  /** A leader that applies nothing may never settle, so it cannot poll for the best successor. It tries its connected voters in turn. */
+  handOverUnsettled(cause: string): void {
+    const { member } = this;
+    const voters = this.peers.linkedPeers().filter((peer) => member.roster.config.voters.includes(peer));
+    const to = voters[this.attempts++ % voters.length];
+    if (to === undefined || !this.mayHandOver) return;
+    member.step({ type: 'transfer', to });
+    member.log('warn', `transferring leadership, because ${cause}. Check the engine's disk.`);
+  }
+
+  private get mayHandOver(): boolean {
+    const { state, leading, protocols } = this.member;
+    return state === 'running' && leading && !hasFixedLeader(protocols.core);
+  }
+
+  /** The rank for withdrawing because of a slow engine. A sole voter costs nobody a quorum, and its refusals say what is wrong. */
+  rank(): number {
+    return this.member.roster.config.voters.length === 1 ? 0 : this.spareRank();
+  }
+
+  /** The rank for giving up a copy for good. During a change of members, a link may lead to a successor that has no copy yet. */
+  replaceRank(): number {
+    return isChanging(this.member.roster.config) ? Number.POSITIVE_INFINITY : this.spareRank();
+  }
+
+  /**
+   * Returns Infinity unless the other voters that this member is connected to have a quorum without it. Members that would leave at the same
+   * moment would each count on the other, so the result is otherwise this member's place in the order of leaving, from 0. The leader is last.
+   */
+  private spareRank(): number {
+    const { leader, options, roster, protocols } = this.member;
+    const { voters } = roster.config;
+    const linked = this.peers.linkedPeers();
+    if (leader === undefined || !hasQuorum(protocols.core, voters, (id) => linked.includes(id), leader))
+      return Number.POSITIVE_INFINITY;
+    return voters.filter((id) => id !== leader && (options.self === leader || id < options.self)).length;
+  }
+
+  /** Called when the member ends. */
+  end(): void {
+    for (const witness of this.causes.keys()) this.note(witness, undefined);
+  }
+
+  /** Records why a part of this member has stalled, or without a cause that it works. */
+  note(witness: object, cause: string | undefined): void {
+    if (this.causes.has(witness) === (cause !== undefined)) return;
+    if (cause === undefined) this.causes.delete(witness);
+    else this.causes.set(witness, cause);
+    this.targetOf(witness).report(witness, cause !== undefined, cause);
+  }
+
+  report(witness: object, isStalled: boolean, cause = 'the disk completes no writes'): void {
+    const { member, witnesses } = this;
+    if (isStalled) witnesses.add(witness);
+    else witnesses.delete(witness);
+    if (this.isStalled === witnesses.size > 0) return;
+    this.isStalled = isStalled;
+    if (!member.alive) return;
+    member.request();
+    if (!isStalled) return member.log('info', 'the disk completes writes again');
+    const text = `E_DISK_STALLED: ${cause}. Calls are refused and links are closed until it returns. Check the disk.`;
+    return member.log('warn', text);
+  }
+
+  private targetOf(witness: object): Target {
+    return witness === this || witness === this.overflow ? this.journalTarget : this.engineTarget;
+  }
+}

@@ -1,0 +1,105 @@
+import type { LinkId, MemberId, RuntimeMessage } from '@quorate/interface';
+import type { StateComparison } from '../apply/state-comparison.ts';
+import type { ForwardedBatches } from '../commands/forwarded-batches.ts';
+import type { Forwarding } from '../commands/forwarding.ts';
+import type { Proposals } from '../commands/proposals.ts';
+import type { Uses } from '../components.ts';
+import type { Eras } from '../eras/eras.ts';
+import type { FirstCampaign } from '../leadership/first-campaign.ts';
+import type { Member } from '../member.ts';
+import type { Membership } from '../membership/membership.ts';
+import type { Reads } from '../reads/reads.ts';
+import type { SnapshotPull } from '../snapshots/snapshot-pull.ts';
+import type { SnapshotServe } from '../snapshots/snapshot-serve.ts';
+import type { VersionNegotiator } from '../versions/version-negotiator.ts';
+import { answerAddedMember } from './answer-added-member.ts';
+import type { Links } from './links.ts';
+import type { LinkListener } from './member-link.ts';
+
+interface MessageParts<M> {
+  readonly member: Member<M>;
+  readonly links: Uses<Links<M>, 'sendMembers'>;
+  readonly forwarding: Uses<Forwarding<M>, 'takeRefused' | 'isNew' | 'linkDown' | 'check'>;
+  readonly forwarded: ForwardedBatches<M>;
+  readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'unprepared' | 'lost'>;
+  readonly reads: Uses<Reads<M>, 'confirm'>;
+  readonly serve: SnapshotServe<M>;
+  readonly pull: Uses<SnapshotPull<M>, 'chunk' | 'linkUp' | 'linkDown'>;
+  readonly comparison: Uses<StateComparison<M>, 'receive'>;
+  readonly versions: Uses<VersionNegotiator<M>, 'linkUp'>;
+  readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'take'>;
+  readonly campaign: FirstCampaign<M>;
+  readonly eras: Uses<Eras<M>, 'announce' | 'take'> | undefined;
+}
+
+/** Passes the runtime messages of peers, and the events of their links, to the components that they concern. */
+export class PeerMessages<M> implements LinkListener {
+  private readonly parts: MessageParts<M>;
+
+  constructor(parts: MessageParts<M>) {
+    this.parts = parts;
+  }
+
+  up(peer: MemberId): void {
+    const { versions, eras, membership, pull, campaign } = this.parts;
+    versions.linkUp(peer);
+    eras?.announce(peer);
+    membership.announceMembers(peer);
+    pull.linkUp();
+    campaign.beginIfLinked();
+  }
+
+  down(peer: MemberId, link: LinkId): void {
+    const { member, pull, forwarding, forwarded, proposals, reads } = this.parts;
+    pull.linkDown(link);
+    forwarding.linkDown(link);
+    forwarded.linkDown(link);
+    proposals.inDoubt.linkDown(link);
+    if (peer === member.role?.leader) proposals.lost((done) => reads.confirm(done));
+  }
+
+  membersAsked(link: LinkId): void {
+    answerAddedMember(this.parts, link);
+  }
+
+  removed(): void {
+    this.parts.membership.removed();
+  }
+
+  message(link: LinkId, peer: MemberId, message: RuntimeMessage, raw: Uint8Array): boolean {
+    const { forwarding, forwarded, proposals, serve, pull, comparison, membership, eras } = this.parts;
+    switch (message.kind) {
+      case 'forward': {
+        if (!forwarding.check(peer, message, raw)) return false;
+        if (!forwarding.isNew(link, message.token)) return true;
+        forwarded.take({ link, message, raw });
+        return true;
+      }
+      case 'forward-refused':
+        for (const sequences of forwarding.takeRefused(link, message)) proposals.refused(link, sequences, message.code);
+        return true;
+      case 'unprepared':
+        return proposals.unprepared(link, message, raw);
+      case 'snapshot-read':
+        serve.read(link, message);
+        return true;
+      case 'state-hash':
+        comparison.receive(peer, message);
+        return true;
+      case 'members':
+      case 'change-asked':
+      case 'change-refused':
+      case 'progress-asked':
+      case 'progress':
+      case 'transfer-asked':
+      case 'transfer-refused':
+        return membership.take({ link, peer }, message, raw);
+      case 'era':
+        return eras?.take(peer, raw) === true;
+      case 'snapshot-chunk':
+        return pull.chunk(link, peer, message, raw);
+      default:
+        return false; // A member must not send a client's message or a second hello.
+    }
+  }
+}
