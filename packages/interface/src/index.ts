@@ -77,6 +77,7 @@ export type {
   Progress,
   ProgressRequest,
 } from './network/membership-messages.ts';
+export type { MemberFeatures } from './network/member-features.ts';
 export { optionsError, resolveOptions } from './validation/options.ts';
 export type { OptionRule, OptionRules, OptionTable, OptionTest } from './validation/options.ts';
 export type { Incarnation, IncarnationHistory, IncarnationProgress } from './storage/incarnations.ts';

@@ -263,5 +263,5 @@ export class Connection {
 /** Makes text from an untrusted sender safe to log: truncates it and replaces control characters. */
 function readable(payload: Uint8Array): string {
   const text = decodeText(payload) ?? 'E_UNREADABLE: the other end gave a reason that is not valid UTF-8. Check its log.';
-  return text.slice(0, 500).replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, ' ');
+  return text.slice(0, 1000).replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, ' ');
 }

@@ -16,6 +16,7 @@ import { ControlPlane } from './control-plane.ts';
 import { CoreDriver } from './core-driver.ts';
 import { JournalWatch } from './disk-health/journal-watch.ts';
 import { Eras } from './eras/eras.ts';
+import { Features } from './features/features.ts';
 import { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import { JournalWriter } from './journal-writer.ts';
 import { FirstCampaign } from './leadership/first-campaign.ts';
@@ -57,6 +58,7 @@ export interface MemberParts<M> {
   readonly captures: StateCapture<M>;
   readonly membership: Membership<M>;
   readonly campaign: FirstCampaign<M>;
+  readonly features: Features<M>;
   readonly versions: VersionNegotiator<M>;
   readonly comparison: StateComparison<M>;
   readonly eras: Eras<M> | undefined;
@@ -72,13 +74,13 @@ export interface MemberParts<M> {
 export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const isSealing = (): boolean => eras?.sealing.isActive === true;
   const base = assembleBase(options, () => parts);
-  const { member, apply, tracker, links, snapshots, throttle, proposals, reads } = base;
+  const { member, apply, links, snapshots, throttle, proposals } = base;
 
   const tenures = new TenureManager(member, apply, proposals);
   const versions = new VersionNegotiator<M>(base);
   const comparison = new StateComparison<M>(base);
   const catchUp = new CatchUp<M>(base);
-  const membership = new Membership<M>({ member, roster: member.roster, tracker, links, apply, reads, catchUp, isSealing });
+  const membership = new Membership<M>({ roster: member.roster, catchUp, isSealing, ...base });
   const { cutLink } = membership.leadership;
   const clientServer = options.clientTransport && new NativeClientServer<M>(options.clientTransport, base, cutLink);
   const [repair, draining, journalWatch] = [new DamageRepair(base), new DrainingLink(base), new JournalWatch(base)];
@@ -118,10 +120,11 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const waiters = createWaiters(member);
   const applied = options.compareStatesEvery > 0 ? (ordinal: number) => later().comparison.applied(ordinal) : undefined;
   const apply: Apply<M> = new Apply(member, waiters, { applied, tenureBegun: () => later().tenures.begun() });
-  const admission = new PeerAdmission(member, { commandIds: apply.commandIds, linkedPeers });
   const superseded = (peer: MemberId): void => links.endSuperseded(peer);
   const tracker = new IncarnationTracker(member, { worked: () => links.handshakes.worked(), superseded });
-  const links: Links<M> = new Links({ member, admission, tracker, listener: () => later().messages });
+  const features: Features<M> = new Features({ member, apply, tracker });
+  const admission = new PeerAdmission(member, { features, linkedPeers });
+  const links: Links<M> = new Links({ member, features, admission, tracker, listener: () => later().messages });
   const writer = new JournalWriter(member, tracker);
   const snapshots: Snapshots<M> = new Snapshots(member, apply, {
     writer,
@@ -133,11 +136,11 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const forwarding = new Forwarding(member, links);
   const clock = new ClusterClock();
   const [disk, engineWatch] = [snapshots.guard, snapshots.checkpoints?.watch];
-  const proposals = new Proposals<M>({ member, apply, links, writer, waiters, clock, forwarding, disk, engineWatch });
+  const proposals = new Proposals<M>({ member, features, apply, links, writer, waiters, clock, forwarding, disk, engineWatch });
   const isJoining = (): boolean => later().membership.joining.isActive;
   const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice: () => later().membership.joiningAdvice() });
   const commands = { clock, forwarding, proposals };
-  return { member, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
+  return { member, features, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
 }
 
 /** Called after a peer's snapshot has replaced the state. */

@@ -3,6 +3,7 @@ import type { Failure, MemberId } from '@quorate/interface';
 import { assemble, type MemberParts } from './assemble.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { envelopeKinds } from './apply/envelope.ts';
+import type { Feature } from './features/feature-table.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import { checkedRequest } from './membership/request-check.ts';
 import { checkedChoice } from './reads/checked-choice.ts';
@@ -12,7 +13,6 @@ import type { ReplicaHooks } from './replica-hooks.ts';
 import type { ResolvedOptions } from './replica-options.ts';
 import type { ReplicaQueues, ReplicaStatus } from './replica-status.ts';
 import type { Done, EventListener, LeaderMove, LeaderMoved, Replica, StopOptions } from './replica.ts';
-import { commandIdObstacle, olderPeer } from './versions/command-id-support.ts';
 
 /** The implementation of {@link Replica}. It checks the arguments of each call, and passes the call to a component. */
 export class MemberRuntime<M> implements Replica {
@@ -25,7 +25,8 @@ export class MemberRuntime<M> implements Replica {
   }
 
   private createHooks(): ReplicaHooks {
-    const { member, apply, links, tracker, tenures, commands, reads, membership, snapshots, eras, clientServer } = this.parts;
+    const { member, apply, links, tracker, features, tenures, commands, reads, membership, snapshots, eras, clientServer } =
+      this.parts;
     return {
       observe: (observer) => void (member.observer = observer),
       servePolls: (handler) => {
@@ -34,7 +35,8 @@ export class MemberRuntime<M> implements Replica {
       },
       onTenure: (listener) => tenures.listen(listener),
       execute: (command, deadlineMs, options, done) => commands.submit(command, deadlineMs, options, done),
-      commandIdObstacle: (peer) => (peer === undefined ? commandIdObstacle(member) : olderPeer(member, peer)),
+      commandIdObstacle: (peer) => features.obstacle('commandIds', peer),
+      featureObstacle: (feature) => features.obstacle(feature as Feature),
       linkCauses: links.causes,
       confirm: (done) => reads.confirm(done),
       campaign: () => this.parts.campaign.request(),
@@ -206,6 +208,7 @@ export class MemberRuntime<M> implements Replica {
         versionInForce: member.versionInForce,
       },
       ...this.parts.versions.status(),
+      ...this.parts.features.status(),
       ...member.memory.status(),
       ...(member.options.repairs && { repairs: member.options.repairs.status() }),
       ...(pendingChanges.length > 0 && { pendingChanges }),

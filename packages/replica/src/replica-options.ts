@@ -128,6 +128,8 @@ export interface ReplicaOptions<M> {
    * leader checks the releases of the current members.
    */
   readonly commandIdObstacle?: (() => string | undefined) | undefined;
+  /** The same for each feature that changes what entries mean. It takes `ReplicaHooks.featureObstacle` of another replica. */
+  readonly featureObstacle?: ((feature: string) => string | undefined) | undefined;
   /**
    * How long a starting member waits for peers that may know that its data directory is stale. It stops waiting once all peers
    * have connected. Choose about an election timeout. Default: the core's election timeout, but at least 1 000 ms.
@@ -279,6 +281,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     peerProgress: undefined,
     versionLimit: undefined,
     commandIdObstacle: undefined,
+    featureObstacle: undefined,
     peerUrls: undefined,
     addresses: undefined,
     healing: undefined,
@@ -334,6 +337,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     peerProgress: { type: 'function' },
     versionLimit: { type: 'function' },
     commandIdObstacle: { type: 'function' },
+    featureObstacle: { type: 'function' },
     graceMs: { from: 0, upTo: 3_600_000 },
     snapshotCount: count,
     scrubIntervalMs: countOrNone,

@@ -74,6 +74,8 @@ export interface ReplicaStatus {
      */
     readonly upgrading?: boolean;
   };
+  /** The features that need every member, with the names of the members that are not known to support them. Absent if there are none. */
+  readonly pendingFeatures?: readonly { readonly feature: string; readonly waitsFor: readonly string[] }[];
   /** Members whose state differed at the last comparison of states (`compareStatesEvery`). */
   readonly differing: readonly MemberId[];
   readonly links: readonly LinkStatus[];

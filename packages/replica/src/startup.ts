@@ -14,6 +14,7 @@ import type {
 import { isCheckpointId, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from './apply/applied-state.ts';
 import type { Uses } from './components.ts';
+import type { Features } from './features/features.ts';
 import type { Membership } from './membership/membership.ts';
 import type { PeerAdmission } from './peers/admission.ts';
 import type { Apply } from './apply/apply.ts';
@@ -37,6 +38,7 @@ import { recoveredIn, storedEra } from './eras/stored-era.ts';
 export interface StartupParts<M> {
   readonly member: Member<M>;
   readonly admission: Uses<PeerAdmission<M>, 'begin' | 'hello'>;
+  readonly features: Uses<Features<M>, 'withKnown'>;
   readonly owner: DataOwner<M>;
   readonly tracker: Uses<IncarnationTracker<M>, 'isEnabled' | 'begin'>;
   readonly writer: Uses<JournalWriter<M>, 'begin'>;
@@ -248,7 +250,7 @@ export class Startup<M> {
   }
 
   private openTransports(): void {
-    const { member, admission, tracker, links, joins, receive } = this.parts;
+    const { member, admission, features, tracker, links, joins, receive } = this.parts;
     const handlers = joins.handlers(links.handlers(receive));
     let [history, era] = [member.history, member.protocols.era];
     let { hello } = handlers;
@@ -257,7 +259,7 @@ export class Startup<M> {
       get() {
         if (history !== member.history || era !== member.protocols.era)
           [history, era, hello] = [member.history, member.protocols.era, admission.hello(tracker.isEnabled)];
-        return hello;
+        return features.withKnown(hello);
       },
       set(other: Uint8Array) {
         hello = other;

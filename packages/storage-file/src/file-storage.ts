@@ -185,12 +185,16 @@ export class FileStorage implements Storage {
     });
   }
 
-  rememberPeer(peer: MemberId, diskId: string, remembered: (failed?: Failure) => void): void {
+  rememberPeer(peer: MemberId, diskId: string, remembered: Done, peerFeatures?: Identity['peerFeatures']): void {
     this.#rewrite(remembered, (finish) => {
       const identity = this.#identity;
       invariant(identity !== undefined, 'the storage is not open');
-      if (identity.peerDisks.get(peer) === diskId) return finish();
-      const changed = { ...identity, peerDisks: new Map([...identity.peerDisks, [peer, diskId]]) };
+      if (identity.peerDisks.get(peer) === diskId && peerFeatures === undefined) return finish();
+      const changed = {
+        ...identity,
+        peerDisks: new Map([...identity.peerDisks, [peer, diskId]]),
+        ...(peerFeatures && { peerFeatures }),
+      };
       this.#write(changed, finish);
     });
   }

@@ -155,11 +155,15 @@ export class MemoryStorage implements Storage {
     return createMemoryJournal(content, this.#options);
   }
 
-  rememberPeer(peer: MemberId, diskId: string, done: (failed?: Failure) => void): void {
+  rememberPeer(peer: MemberId, diskId: string, done: (failed?: Failure) => void, peerFeatures?: Identity['peerFeatures']): void {
     const { content } = this.#options.medium;
     const { identity } = content;
     invariant(identity !== undefined && this.#ownerId === content.ownerId, 'the storage is not open');
-    content.identity = { ...identity, peerDisks: new Map([...identity.peerDisks, [peer, diskId]]) };
+    content.identity = {
+      ...identity,
+      peerDisks: new Map([...identity.peerDisks, [peer, diskId]]),
+      ...(peerFeatures && { peerFeatures }),
+    };
     done();
   }
 

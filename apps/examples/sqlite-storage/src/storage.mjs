@@ -53,8 +53,14 @@ class SqliteStorage {
   }
 
   /** @type {Storage['rememberPeer']} */
-  rememberPeer(peer, diskId, done) {
-    done(this.#update('identity', (old) => ({ ...old, peerDisks: old.peerDisks.set(peer, diskId) })));
+  rememberPeer(peer, diskId, done, peerFeatures) {
+    done(
+      this.#update('identity', (old) => ({
+        ...old,
+        peerDisks: old.peerDisks.set(peer, diskId),
+        ...(peerFeatures && { peerFeatures }),
+      })),
+    );
   }
 
   // The remaining methods are optional. They allow added members, restores, forced new clusters and the detection of stale data.

@@ -45,6 +45,7 @@ export function statusReport(service: StatusContext, { writes }: CallMeter, heal
     memory: status.memory,
     history: status.history,
     pendingChanges: status.pendingChanges?.map((change) => ({ ...change, id: change.id.toString(16) })),
+    pendingFeatures: status.pendingFeatures,
     repairs: status.repairs,
     store: options.machine === service.machine ? storeOf(service) : {},
   };

@@ -34,7 +34,7 @@ export function decorateJournal(storage: Storage, change: (journal: Journal) => 
   let changed: Journal | undefined;
   return {
     open: (expected, done) => storage.open(expected, done),
-    rememberPeer: (peer, diskId, done) => storage.rememberPeer(peer, diskId, done),
+    rememberPeer: (...values) => storage.rememberPeer(...values),
     get journal() {
       changed ??= journalWith(storage.journal, change(storage.journal));
       return changed;

@@ -80,6 +80,16 @@ async function remembersPeers(fixture: StorageFixture): Promise<void> {
   await second.close();
   const third = await fixture.start();
   expectEqual(third.identity.peerDisks, new Map([...known, [2 ** 48 - 1, 'far']]), 'more peers can be recorded after a restart');
+  for (const features of [3, 1]) {
+    const records = [{ member: 7, incarnation: 2, features }];
+    const { storage } = await fixture.restart();
+    await fixture.callOnce<Failure | undefined>('rememberPeer', (done) => storage.rememberPeer(7, 'disk-7', done, records));
+    expectEqual(
+      (await fixture.restart()).identity.peerFeatures ?? records,
+      records,
+      'a storage that keeps the features of peers keeps the latest',
+    );
+  }
 }
 
 async function refusesOwner(fixture: StorageFixture, change: Partial<ExpectedIdentity>, code: string): Promise<void> {

@@ -56,7 +56,7 @@ function asOneReplica(shared: SharedStorage): Storage {
       shared.open(expected, (identity) =>
         isFailure(identity) ? done(identity) : openReplica((failed) => done(failed ?? identity)),
       ),
-    rememberPeer: (peer, diskId, done) => shared.rememberPeer(peer, diskId, done),
+    rememberPeer: (...values) => shared.rememberPeer(...values),
     get journal() {
       return replica().journal;
     },

@@ -35,10 +35,10 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
    */
   metrics(): string;
   /**
-   * Returns the memory that this node's replicas use together with its limit, and the repairs and unfinished changes of nodes. `memory` is
-   * absent unless `@quorate/server` runs the node.
+   * Returns the memory that this node's replicas use together with its limit, the repairs and unfinished changes of nodes, and the features
+   * that nodes hold back. `memory` is absent unless `@quorate/server` runs the node.
    */
-  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges'>;
+  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures'>;
   /** Shuts down gracefully: transfers leaderships, finishes the calls in flight, and closes files and sockets. It may be called more than once. */
   close(): Promise<void>;
 }
@@ -83,9 +83,14 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     ...recoveryCalls(context),
     metrics: nodeMetrics(context),
     status() {
-      const { repairs, pendingChanges } = context.directoryReplica.status();
+      const { repairs, pendingChanges, pendingFeatures } = context.directoryReplica.status();
       const memory = context.memory?.budget.status();
-      return { ...(memory && { memory }), ...(repairs && { repairs }), ...(pendingChanges && { pendingChanges }) };
+      return {
+        ...(memory && { memory }),
+        ...(repairs && { repairs }),
+        ...(pendingChanges && { pendingChanges }),
+        ...(pendingFeatures && { pendingFeatures }),
+      };
     },
     close: () => (closing ??= close()),
   });

@@ -164,7 +164,7 @@ export class HostedReplica {
       peerProgress: () => context.directoryReplica.hooks?.takePeerProgress?.() ?? [],
       versionLimit: (isLinked) => this.versionLimit.get(isLinked),
       // A replica of this group may move to any node.
-      commandIdObstacle: () => context.directoryReplica.hooks?.commandIdObstacle?.(),
+      featureObstacle: (feature) => context.directoryReplica.hooks?.featureObstacle?.(feature),
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
       scrubIntervalMs: options.scrubIntervalMs,

@@ -2,6 +2,7 @@ import type { QuorumSizes } from '../core/quorum-sizes.ts';
 import type { ConsensusErrorCode } from '../errors.ts';
 import type { IncarnationHistory } from '../storage/incarnations.ts';
 import type { MachineName } from '../storage/machine-name.ts';
+import type { MemberFeatures } from './member-features.ts';
 import type { MembershipMessage, Presence } from './membership-messages.ts';
 import type { Index, MemberId } from '../identifiers.ts';
 import type { MemoryUse } from '../state-machine.ts';
@@ -87,6 +88,8 @@ export interface Hello {
   readonly history?: string;
   /** True if the sender has followed a change of protocol, so that its peers may run another protocol for a while. */
   readonly hasChangedProtocol?: boolean;
+  /** The sender's features as a set of bits, and what it knows of the other members. Absent up to Preview 5, which has only the `takes…` fields. */
+  readonly features?: { readonly own: number; readonly known: readonly MemberFeatures[] };
 }
 
 /** Tells a peer the id of the cluster's history, or the candidate for it that the sender has stored. It needs `Presence.takesHistory`. */

@@ -7,6 +7,7 @@ import type { MachineName } from './machine-name.ts';
 import type { RepairRecord } from './repair.ts';
 import type { SnapshotStore } from './snapshot.ts';
 import type { MemberId } from '../identifiers.ts';
+import type { MemberFeatures } from '../network/member-features.ts';
 
 /**
  * The member that a data directory belongs to. It is written at the first start, and the options of every later start must match
@@ -26,6 +27,8 @@ export interface Identity {
    * The disk id that each peer had at first contact. A peer that connects with a different one is refused with `E_MEMBER_WIPED`.
    */
   readonly peerDisks: ReadonlyMap<MemberId, string>;
+  /** What each peer supported when it last connected. Absent if the storage has recorded none. */
+  readonly peerFeatures?: readonly MemberFeatures[];
   /**
    * The service and state machine that wrote the data. Absent if the directory does not record them yet, or the storage cannot.
    */
@@ -133,8 +136,11 @@ export interface Storage {
    * (`E_CLUSTER_ID`) or `member` (`E_MEMBER_ID`).
    */
   open(expected: ExpectedIdentity, done: (identity: Identity | Failure) => void): void;
-  /** Durably records the disk id of a peer at first contact. */
-  rememberPeer(peer: MemberId, diskId: string, done: (failure?: Failure) => void): void;
+  /**
+   * Durably records the disk id of a peer at first contact. If `peerFeatures` is given, it replaces `Identity.peerFeatures`. A storage may drop
+   * that list; after a restart, its member then relies on the others to know what a peer that is down supports.
+   */
+  rememberPeer(peer: MemberId, diskId: string, done: (failure?: Failure) => void, peerFeatures?: readonly MemberFeatures[]): void;
   /**
    * Reads the incarnation histories that `writeLives` last stored, or undefined if it was never called.
    *

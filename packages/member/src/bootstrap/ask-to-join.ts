@@ -11,7 +11,7 @@ import type {
   TransportHandlers,
 } from '@quorate/interface';
 import { advice, scaledWaitMs, splitCode } from '@quorate/interface/internal';
-import { isJoinRefusal, isMembersOnlyRefusal } from '@quorate/replica/internal';
+import { announces, isJoinRefusal, isMembersOnlyRefusal, readRefusal, withFeatures } from '@quorate/replica/internal';
 import type { KnownCluster } from '../repair/known-cluster.ts';
 import { anonymousHello, canFollow, withHistory } from './join-cluster.ts';
 import type { AssignedIdentity } from './join-cluster.ts';
@@ -150,27 +150,29 @@ function handlersOf(
   let admitted: Hello | undefined;
   return {
     self: 0,
-    hello: runtimeCodec.encode({
-      ...anonymousHello,
-      clusterId: repair?.clusterId ?? '',
-      protocol,
-      machine,
-      ...(known?.history !== undefined && { history: known.history }),
-      presence: { name, peerUrls, configId: 0, takesCommandIds: true, ...(asLearner && { joinsAsLearner: true }) },
-      join: {
-        token,
-        ...(repair && {
-          repair: { cause: repair.cause, member: repair.member, ...(known?.lives && { witnessed: { known: known.lives } }) },
-        }),
-      },
-    }),
+    hello: runtimeCodec.encode(
+      withFeatures({
+        ...anonymousHello,
+        clusterId: repair?.clusterId ?? '',
+        protocol,
+        machine,
+        ...(known?.history !== undefined && { history: known.history }),
+        presence: { name, peerUrls, configId: 0, ...(asLearner && { joinsAsLearner: true }) },
+        join: {
+          token,
+          ...(repair && {
+            repair: { cause: repair.cause, member: repair.member, ...(known?.lives && { witnessed: { known: known.lives } }) },
+          }),
+        },
+      }),
+    ),
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return refused('E_PROTOCOL: no member answers at this address.');
-      if (repair !== undefined && hello.presence?.takesRepairs !== true) return refused(noRepairs);
-      if (hello.takesJoins !== true) return refused(oldRelease);
+      if (repair !== undefined && !announces(hello, 'repairs')) return refused(noRepairs);
+      if (!announces(hello, 'joins')) return refused(oldRelease);
       // A member acts on the request only once the link is up, so after this refusal it adds nobody.
-      if (asLearner && hello.presence?.takesLearners !== true) return refused(noLearners);
+      if (asLearner && !announces(hello, 'learners')) return refused(noLearners);
       if (hello.hasChangedProtocol === true && !canFollow(hello, protocol, otherProtocols))
         return refused(`E_PROTOCOL: the cluster has changed to ${hello.protocol}. Add that core to "protocols".`);
       if ((known?.peerDisks?.get(hello.member) ?? hello.diskId) !== hello.diskId)
@@ -184,7 +186,8 @@ function handlersOf(
     },
     // The first release takes the request for a native client that has dialled the wrong port, and later ones take a repair
     // for a join.
-    trouble(_peer, text) {
+    trouble(_peer, warning) {
+      const { text } = readRefusal(warning);
       if (repair === undefined) return receive(isMembersOnlyRefusal(text) ? oldRelease : text);
       return receive(isMembersOnlyRefusal(text) || isJoinRefusal(text) ? noRepairs : text);
     },

@@ -126,3 +126,26 @@ test('ids are refused by name while a member is older, which is itself refused o
   await cluster.world.run(cluster.get('c').close());
   await expect(openOlder(cluster, 'c')).rejects.toThrow(/^E_VERSION: .*commands with ids.*Upgrade c/u);
 });
+
+test('the release of a member that is down is remembered across restarts, also by a member that has missed its upgrade', async () => {
+  const cluster = new Cluster();
+  const waitsFor = (name: string) =>
+    cluster
+      .get(name)
+      .status()
+      .pendingFeatures?.find(({ feature }) => feature === 'commandIds')?.waitsFor;
+  const restart = async (down: string[], up: string[]) => {
+    for (const name of down) await cluster.world.run(cluster.get(name).close());
+    for (const name of up) await cluster.open(name);
+    for (const name of up) await cluster.world.run(cluster.get(name).ready());
+  };
+  await openOlder(cluster, 'c');
+  await restart([], ['a', 'b']);
+  await restart(['c', 'a', 'b'], ['a', 'b']);
+  expect([waitsFor('a'), waitsFor('b')]).toEqual([['c'], ['c']]);
+  await expect(executeAt(cluster, 'a', 'x')).rejects.toMatchObject({ code: 'E_VERSION' });
+  await restart(['a'], ['c']);
+  await restart(['b', 'c'], ['a', 'b']);
+  expect([waitsFor('a'), waitsFor('b')]).toEqual([undefined, undefined]);
+  expect(await executeAt(cluster, 'a', 'x')).toBe(1);
+});

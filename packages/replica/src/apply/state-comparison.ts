@@ -1,6 +1,5 @@
 import type { MemberId, StateHash } from '@quorate/interface';
-import type { Uses } from '../components.ts';
-import type { PeerAdmission } from '../peers/admission.ts';
+import type { PeerFeatures } from '../features/features.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
@@ -18,15 +17,15 @@ type Round = Map<MemberId, number>;
  */
 export class StateComparison<M> {
   private readonly member: Member<M>;
-  private readonly admission: Uses<PeerAdmission<M>, 'config' | 'machineOf'>;
+  private readonly features: PeerFeatures;
   private readonly links: PeerLinks;
   private readonly rounds = new Map<number, Round>();
   /** The newest result for each member. */
   private readonly verdicts = new Map<MemberId, { readonly ordinal: number; readonly differs: boolean }>();
 
-  constructor(parts: { member: Member<M>; admission: Uses<PeerAdmission<M>, 'config' | 'machineOf'>; links: PeerLinks }) {
+  constructor(parts: { member: Member<M>; features: PeerFeatures; links: PeerLinks }) {
     this.member = parts.member;
-    this.admission = parts.admission;
+    this.features = parts.features;
     this.links = parts.links;
   }
 
@@ -40,7 +39,7 @@ export class StateComparison<M> {
 
   /** Called when the state machine has applied a command. */
   applied(ordinal: number): void {
-    const { member, admission, links } = this;
+    const { member, features, links } = this;
     const { compareStatesEvery: every, self } = member.options;
     // Entries that are replayed at startup were already compared in an earlier incarnation.
     if (ordinal % every !== 0 || member.state !== 'running') return;
@@ -50,16 +49,16 @@ export class StateComparison<M> {
     this.receive(self, message);
     for (const peer of links.peers()) {
       const link = links.linkOf(peer);
-      if (link !== undefined && admission.machineOf(peer) !== undefined) links.sendRuntime(link, 'control', message, []);
+      if (link !== undefined && features.has(peer, 'stateHashes')) links.sendRuntime(link, 'control', message, []);
     }
   }
 
   receive(from: MemberId, { ordinal, hash }: StateHash): void {
-    const { rounds, admission } = this;
+    const { rounds, member } = this;
     if (this.member.options.compareStatesEvery === 0) return;
     const round = rounds.get(ordinal) ?? new Map<MemberId, number>();
     rounds.set(ordinal, round.set(from, hash));
-    this.judge(ordinal, round, round.size === admission.config.members.length);
+    this.judge(ordinal, round, round.size === member.roster.config.members.length);
     if (rounds.size <= maxRounds) return;
     const oldest = Math.min(...rounds.keys());
     this.judge(oldest, rounds.get(oldest) ?? round, true);
@@ -71,10 +70,10 @@ export class StateComparison<M> {
    * disagreement is reported even without a majority.
    */
   private judge(ordinal: number, round: Round, isOver: boolean): void {
-    const { member, admission } = this;
+    const { member } = this;
     const counts = new Map<number, number>();
     for (const hash of round.values()) counts.set(hash, (counts.get(hash) ?? 0) + 1);
-    const majorityHash = [...counts].find(([, count]) => 2 * count > admission.config.members.length)?.[0];
+    const majorityHash = [...counts].find(([, count]) => 2 * count > member.roster.config.members.length)?.[0];
     if (majorityHash === undefined && (!isOver || counts.size < 2)) return;
     const newlyDiffering: MemberId[] = [];
     for (const [id, hash] of round) {
@@ -85,7 +84,7 @@ export class StateComparison<M> {
       this.verdicts.set(id, { ordinal, differs });
     }
     if (newlyDiffering.length === 0) return;
-    const names = newlyDiffering.map((id) => memberName(admission.config, id)).join(', ');
+    const names = newlyDiffering.map((id) => memberName(member.roster.config, id)).join(', ');
     const who =
       majorityHash === undefined ? `${names} have different states` : `the state of ${names} differs from that of the majority`;
     member.log('error', `E_STATE_MACHINE: ${who} (after command ${ordinal}). ${advice}`);

@@ -1,12 +1,14 @@
 import { at, ConsensusError, payloadBytes } from '@quorate/interface';
 import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareFailed } from '@quorate/interface';
 import { splitCode, textOf } from '@quorate/interface/internal';
-import type { Ending } from '../components.ts';
+import type { Ending, Uses } from '../components.ts';
 import type { EngineWatch } from '../disk-health/engine-watch.ts';
+import { featureOfEntry } from '../features/feature-table.ts';
+import type { Features } from '../features/features.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { CommandSlab, ensureOwnBytes } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
-import { envelopeBytes, envelopeKinds, EnvelopeStamper, isLeaderOnly, principalOf, writeEnvelope } from '../apply/envelope.ts';
+import { envelopeBytes, EnvelopeStamper, isLeaderOnly, principalOf, writeEnvelope } from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
 import type { FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
@@ -18,13 +20,13 @@ import { keepsCode, prepareCommand } from './prepare-command.ts';
 import { refusalCodes, type RefusalParts, Refusals } from './refusals.ts';
 import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
-import { commandIdObstacle, olderPeer } from '../versions/command-id-support.ts';
 import { flagsOf } from './submission.ts';
 import type { Submission } from './submission.ts';
 import { waiterFlags, Waiters, waiterStates } from './waiters.ts';
 
 /** The components of the member that `Proposals` uses. */
 export interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt'> {
+  readonly features: Uses<Features<M>, 'obstacle' | 'entryObstacle'>;
   readonly clock: ClusterClock;
   /** Defined if the state is on disk. */
   readonly engineWatch: Pick<EngineWatch<M>, 'preloaded'> | undefined;
@@ -221,7 +223,7 @@ export class Proposals<M> {
 
   /**
    * Stamps one command in place, lets the state machine prepare it, and adds it to the batch. Returns an error if `prepare`
-   * fails, the command would enlarge a full state, or a member could not read its id.
+   * fails, the command would enlarge a full state, or a member could not read it.
    */
   private addStamped(
     chunk: Uint8Array,
@@ -230,17 +232,15 @@ export class Proposals<M> {
     stamp: { clusterMs: number; wallMs: number },
     flags = 0,
   ): ConsensusError | undefined {
-    const { member, apply, disk } = this.parts;
+    const { member, features, disk } = this.parts;
     const isLimited = member.memory.isFull || disk.isLimiting;
     const { memory } = member;
     const prepares = member.options.stateMachine.prepare !== undefined;
     this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
     const kind = chunk[start + 1] as EnvelopeKind;
-    if (kind === envelopeKinds.idCommand && !apply.commandIds.isUsed) {
-      const obstacle =
-        member.options.commandIdObstacle === undefined ? commandIdObstacle(member) : member.options.commandIdObstacle();
-      if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
-    }
+    const feature = featureOfEntry[kind];
+    const obstacle = feature && features.entryObstacle(feature);
+    if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
     if (!(prepares || isLimited) || !isChecked(kind, flags)) {
       memory.proposed(length - envelopeBytes(kind));
       this.builder.add(chunk, start, length);
@@ -318,7 +318,8 @@ export class Proposals<M> {
       const slot = sequence & waiters.mask;
       const chunk = waiters.chunks[slot] as Uint8Array;
       const start = waiters.starts[slot] as number;
-      const obstacle = chunk[start + 1] === envelopeKinds.idCommand ? olderPeer(member, member.role?.leader ?? 0) : undefined;
+      const feature = featureOfEntry[chunk[start + 1] as number];
+      const obstacle = feature && this.parts.features.obstacle(feature, member.role?.leader ?? 0);
       if (obstacle !== undefined) {
         this.refusals.unprepared(sequence, member.error('E_VERSION', obstacle, 'not-applied'));
         continue;

@@ -3,6 +3,7 @@ import type { Apply } from '../apply/apply.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Uses } from '../components.ts';
 import type { CoreDriver } from '../core-driver.ts';
+import type { Features } from '../features/features.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Member } from '../member.ts';
 import type { Membership } from '../membership/membership.ts';
@@ -17,6 +18,7 @@ export interface EraParts<M> {
   readonly apply: AppliedState & Uses<Apply<M>, 'seal' | 'paused' | 'awaitSnapshot' | 'passSeal'>;
   readonly proposals: Uses<Proposals<M>, 'proposeOwn' | 'endEra'>;
   readonly writer: Uses<JournalWriter<M>, 'enter' | 'appendOwn'>;
+  readonly features: Uses<Features<M>, 'supportOf'>;
   readonly member: Member<M>;
   readonly membership: Uses<Membership<M>, 'dropUnapplied'>;
   readonly links: PeerLinks & Uses<Links<M>, 'causes' | 'attachAll' | 'eraOf'>;

@@ -5,7 +5,6 @@ import type { Refusal } from '../membership/plan-change.ts';
 import { isChanging } from '../membership/steps.ts';
 import type { ProtocolChange } from '../replica-hooks.ts';
 import type { EraParts } from './era-parts.ts';
-import { readsEras } from '../versions/command-id-support.ts';
 import type { ChangeRequest, SendEra } from './era-messages.ts';
 
 /** What a call needs from the component that runs it. */
@@ -136,12 +135,12 @@ export class ProtocolCall<M> {
 
   private refusal(target: CoreKind<M>): Refusal | undefined {
     const { roster, options, protocols } = this.setting.parts.member;
-    const { config, presences } = roster;
+    const { config } = roster;
     const all = config.members.map(({ id }) => id);
     const unknown = this.change.without?.find((name) => all.every((id) => memberName(config, id) !== name));
     if (unknown !== undefined)
       return { code: 'E_USAGE', text: `there is no member ${JSON.stringify(unknown)}. Choose from: ${this.namesOf(all)}.` };
-    const older = this.namesOf(all.filter((id) => presences.has(id) && !readsEras(presences.get(id))));
+    const older = this.namesOf(all.filter((id) => this.setting.parts.features.supportOf(id, 'protocolChange') === 'lacking'));
     if (older !== '')
       return { code: 'E_VERSION', text: `an older release, which cannot change its protocol, runs on ${older}. Upgrade it.` };
     const problem = target.votersProblem?.(config.voters.length);

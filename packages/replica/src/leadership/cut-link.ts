@@ -47,7 +47,7 @@ export class CutLink<M> {
     else {
       this.controlDeadlineMs = now + this.takeoverMs;
       for (const to of roster.config.voters) {
-        const link = roster.presences.get(to)?.takesTransfers === true ? links.linkOf(to) : undefined;
+        const link = this.parts.features.has(to, 'transfers') ? links.linkOf(to) : undefined;
         // Older releases refuse a transfer to its own receiver, which no caller asks for.
         if (link !== undefined) links.sendRuntime(link, 'control', { kind: 'transfer-asked', token: 0, to }, []);
       }

@@ -105,7 +105,7 @@ export class Leadership<M> {
     const token = ++this.lastToken;
     call.open.add(token);
     if (link === undefined) this.refused(token, this.transfers.start(to, now));
-    else if (roster.presences.get(leader)?.takesTransfers === true)
+    else if (this.parts.features.has(leader, 'transfers'))
       links.sendRuntime(link, 'control', { kind: 'transfer-asked', token, to }, []);
     else
       this.refused(token, {

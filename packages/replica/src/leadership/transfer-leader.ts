@@ -74,7 +74,7 @@ export class TransferLeader<M> {
     if (poll.lacksQuorum(id))
       return { code: 'E_UNAVAILABLE', text: `${name} reaches too few voters to lead. Check its links, or choose another voter.` };
     // A release without membership changes answers no polls, so its link is the only sign of life.
-    if (poll.hasCaughtUp(id) || (roster.presences.get(id) === undefined && links.linkOf(id) !== undefined)) return undefined;
+    if (poll.hasCaughtUp(id) || (!this.parts.features.has(id, 'membership') && links.linkOf(id) !== undefined)) return undefined;
     return poll.isAlive(id)
       ? { code: 'E_NOT_CAUGHT_UP', text: `${name} has not caught up. Try again later, or choose another voter.` }
       : { code: 'E_UNAVAILABLE', text: `${name} is down, or the leader cannot reach it. Start it, or choose another voter.` };

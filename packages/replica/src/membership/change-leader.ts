@@ -1,5 +1,5 @@
 import { isChanged } from '@quorate/interface';
-import type { Config, MemberId, MemberInfo, RoleChange } from '@quorate/interface';
+import type { Config, MemberId, RoleChange } from '@quorate/interface';
 import { hasQuorum } from '@quorate/interface/internal';
 import { memberName } from './member-name.ts';
 import type { MembershipParts } from './membership-parts.ts';
@@ -88,22 +88,15 @@ export class ChangeLeader<M> {
   // Refuses the first membership change unless all members are known to support changes. After it, admission refuses older
   // releases.
   private versionRefusal(step: Config): Refusal | undefined {
-    const { member, roster, tracker, links } = this.parts;
-    const { config, presences } = roster;
+    const { member, roster, features, links } = this.parts;
+    const { config } = roster;
     // Every release that has nodes supports changes.
     if (isChanged(config) || member.share !== undefined) return undefined;
 
-    const isBehind = ({ id, diskId }: MemberInfo): boolean => {
-      // A founder that has never started may never do so, and has no data that an older release would have to read.
-      if (diskId === '' && !presences.has(id) && member.identity?.peerDisks.has(id) === false) return false;
-      if (targetRoleOf(step, id) === 'gone' && links.linkOf(id) === undefined) return false;
-      // An absent peer is safe if it has tracked incarnations. Every such release supports changes, and its data directory cannot
-      // be opened by an earlier one.
-      return presences.has(id) ? presences.get(id) === undefined : !tracker.knows(id);
-    };
-    const names = config.members
-      .filter(isBehind)
-      .map(({ name }) => name)
+    const names = features
+      .behind('membership')
+      .filter((id) => targetRoleOf(step, id) !== 'gone' || links.linkOf(id) !== undefined)
+      .map((id) => memberName(config, id))
       .join(', ');
     return names === '' ? undefined : oldReleaseRefusal(names);
   }

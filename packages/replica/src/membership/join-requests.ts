@@ -2,6 +2,7 @@ import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
 import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
 import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
+import type { Features } from '../features/features.ts';
 import { missingIncarnations } from '../incarnations/compare-incarnations.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
 import type { Member } from '../member.ts';
@@ -37,6 +38,7 @@ export class JoinRequests<M> {
   private readonly parts: {
     readonly member: Member<M>;
     readonly links: PeerLinks;
+    readonly features: Uses<Features<M>, 'supportOf'>;
     readonly membership: Uses<Membership<M>, 'pending' | 'begin'>;
     readonly tracker: Uses<IncarnationTracker<M>, 'isEnabled' | 'report'>;
   };
@@ -98,13 +100,11 @@ export class JoinRequests<M> {
   }
 
   private get contacts(): Contacts {
-    const { member, links, membership } = this.parts;
+    const { member, links, membership, features } = this.parts;
     return {
       hasRun: (id) => member.identity?.peerDisks.has(id) === true,
       isLinked: (id) => id === member.options.self || links.linkOf(id) !== undefined,
-      // The id of the history was agreed only after all members had a release with repairs.
-      takesRepairs: (id) =>
-        member.roster.presences.has(id) ? member.roster.presences.get(id)?.takesRepairs === true : member.history !== undefined,
+      takesRepairs: (id) => features.supportOf(id, 'repairs') === 'supported',
       hasMet: (id) => member.roster.presences.has(id),
       isOverdue: membership.pending.isOverdue,
       overdueMs: membership.pending.overdueMs,

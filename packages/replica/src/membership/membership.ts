@@ -140,7 +140,7 @@ export class Membership<M> {
   announceMembers(peer: MemberId): void {
     const { roster, links } = this.parts;
     const link = links.linkOf(peer);
-    if (link !== undefined && isChanged(roster.config) && roster.presences.get(peer) !== undefined) links.sendMembers(link);
+    if (link !== undefined && isChanged(roster.config) && this.parts.features.has(peer, 'membership')) links.sendMembers(link);
   }
 
   /** Handles a membership message from a peer. Returns false if it is malformed. */
@@ -251,7 +251,7 @@ export class Membership<M> {
     const token = ++this.lastToken;
     call.open.add(token);
     if (link === undefined) this.refused(token, this.leader.propose(step));
-    else if (roster.presences.get(leader) === undefined)
+    else if (!this.parts.features.has(leader, 'membership'))
       this.refused(token, oldReleaseRefusal(memberName(roster.config, leader)));
     else links.sendRuntime(link, 'control', { kind: 'change-asked', token }, [encodeConfig(step)]);
   }

@@ -51,10 +51,10 @@ export class ProgressPoll<M> {
 
   /** Asks all connected members now, and returns the round that their replies will name. */
   send(): number {
-    const { links, roster } = this.parts;
+    const { links, roster, features } = this.parts;
     const round = ++this.round;
-    for (const [id, presence] of roster.presences) {
-      const link = presence === undefined ? undefined : links.linkOf(id);
+    for (const id of roster.presences.keys()) {
+      const link = features.has(id, 'membership') ? links.linkOf(id) : undefined;
       if (link !== undefined) links.sendRuntime(link, 'control', { kind: 'progress-asked', round }, []);
     }
     return round;
@@ -76,9 +76,9 @@ export class ProgressPoll<M> {
 
   /** True if the peer has a link, and has not ignored this member's recent polls. */
   private mayReach(id: MemberId, now: number): boolean {
-    const { links, roster } = this.parts;
+    const { links } = this.parts;
     const isOverdue = this.rounds.some(({ atMs }) => now - atMs >= this.timeoutMs / 2 && now - atMs < this.timeoutMs);
-    return isOverdue && roster.presences.get(id) !== undefined ? this.isAlive(id) : links.linkOf(id) !== undefined;
+    return isOverdue && this.parts.features.has(id, 'membership') ? this.isAlive(id) : links.linkOf(id) !== undefined;
   }
 
   /** True if the member has recently replied that it reaches too few voters to lead. */

@@ -7,7 +7,7 @@ export interface Contacts {
   /** True if the member has ever connected, so that it has had a storage. */
   hasRun(id: MemberId): boolean;
   isLinked(id: MemberId): boolean;
-  /** True if the member's latest hello to this process, or else the cluster's history, shows that its release supports repairs. */
+  /** True if the member is known to support repairs. */
   takesRepairs(id: MemberId): boolean;
   /** True if the member has connected to this process. */
   hasMet(id: MemberId): boolean;

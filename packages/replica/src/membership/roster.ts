@@ -31,22 +31,15 @@ export class Roster<M> {
   }
 
   get own(): Presence {
-    const { options, share } = this.member;
-    const { name, peerUrls = [], advertiseClientUrl: url, allowJoin } = options;
+    const { options } = this.member;
+    const { name, peerUrls = [], advertiseClientUrl: url } = options;
     const prefers = announcedPreference(options);
     return {
       name,
       peerUrls,
       configId: this.config.id,
-      takesTransfers: true,
-      takesCommandIds: true,
-      ...(this.member.keepsHistory && { takesHistory: true }),
       ...(prefers && { prefers }),
       ...(url !== undefined && { clients: { url } }),
-      // The members of a node's groups are replaced by the placer.
-      ...(share === undefined && { takesRepairs: true }),
-      // A node cannot ask to stay a learner.
-      ...(allowJoin !== undefined && share === undefined && { takesLearners: true }),
     };
   }
 

@@ -3,6 +3,7 @@ import type {
   Admission,
   CertificateCredentials,
   Config,
+  Failure,
   Hello,
   Identity,
   LinkKind,
@@ -12,32 +13,33 @@ import type {
   MemberInfo,
 } from '@quorate/interface';
 import { advice, majority } from '@quorate/interface/internal';
+import type { Uses } from '../components.ts';
 import { stalledReason } from '../disk-health/disk-health.ts';
+import type { Features } from '../features/features.ts';
+import { announces, withFeatures } from '../features/hello-features.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { maxMembers } from '../membership/plan-change.ts';
 import { joinProblem } from '../membership/join-rules.ts';
-import { QuorumGuard } from './quorum-guard.ts';
 import {
-  commandIdRefusal,
-  eraRefusal,
+  clusterIdAdvice,
+  featureRefusal,
   foundedRefusal,
-  isWipedRefusalOf,
   otherHistoryRefusal,
   removedRefusal,
   versionRefusal,
   volumesAdvice,
   wipedRefusal,
   wrongListenerRefusal,
-} from './parsed-refusals.ts';
-import { readsEras } from '../versions/command-id-support.ts';
+} from './link-refusals.ts';
+import { QuorumGuard } from './quorum-guard.ts';
 
 /** The version of the wire protocol between replicas. */
 export const wireVersion = 1;
 
 interface AdmissionWiring {
-  readonly commandIds: { readonly isUsed: boolean };
+  readonly features: Uses<Features<unknown>, 'own' | 'begin' | 'met' | 'forgetRemoved' | 'takeUnstored' | 'missingIn'>;
   linkedPeers(): readonly MemberId[];
 }
 
@@ -86,8 +88,10 @@ export class PeerAdmission<M> {
     return this.member.roster.config;
   }
 
-  /** Loads the peers' disk ids and the quorum sizes that the data directory has recorded. */
-  begin({ peerDisks, quorumSizes }: Identity): void {
+  /** Loads what the data directory has recorded about the peers. */
+  begin(identity: Identity): void {
+    const { peerDisks, quorumSizes } = identity;
+    this.wiring.features.begin(identity);
     for (const [peer, diskId] of peerDisks) this.disks.set(peer, diskId);
     this.quorums.begin(quorumSizes);
   }
@@ -125,7 +129,6 @@ export class PeerAdmission<M> {
       maxVersion: wireVersion,
       keepsLives,
       ...(options.clientGuard !== undefined && { takesLogins: true }),
-      takesJoins: true,
       ...(memory.announcedLimit && { memoryLimit: memory.announcedLimit }),
       ...(this.quorums.own && { quorumSizes: this.quorums.own }),
       ...(this.member.protocols.era && { hasChangedProtocol: true }),
@@ -133,7 +136,7 @@ export class PeerAdmission<M> {
       presence: this.member.roster.own,
       machine: { ...this.own, version: options.stateMachine.version, versionInForce: this.member.versionInForce },
     };
-    return options.runtimeCodec.encode(hello);
+    return options.runtimeCodec.encode(withFeatures(hello, this.wiring.features.own));
   }
 
   /** Accepts or refuses a hello. `listener` tells whether it arrived on the transport for members or on the one for clients. */
@@ -151,6 +154,7 @@ export class PeerAdmission<M> {
     if (!this.disks.has(hello.member) && this.firstContacts.get(hello.member)?.saving !== true) {
       this.firstContacts.set(hello.member, { diskId: hello.diskId, saving: false });
     }
+    this.wiring.features.met(hello);
     this.machines.set(hello.member, hello.machine);
     if (hello.quorumSizes !== undefined) this.quorums.ofPeers.set(hello.member, hello.quorumSizes);
     this.member.memory.met(hello.member, hello.memoryLimit);
@@ -171,9 +175,8 @@ export class PeerAdmission<M> {
     if (named && hello.clusterId !== options.clusterId) {
       // A member of another program could not join, so its address is wrong and it keeps waiting for the right peer.
       const isAlike = hello.machine !== undefined && isSameMachine(hello.machine, this.own);
-      const mayBeFounder = isAlike && hello.presence?.takesHistory === true && hello.history === undefined;
-      if (mayBeFounder && this.member.hasCommitted)
-        return `${foundedRefusal(hello.clusterId, options.clusterId, options.name)} Keep it, and correct the other end. ${clusterIdAdvice}`;
+      const mayBeFounder = isAlike && announces(hello, 'history') && hello.history === undefined;
+      if (mayBeFounder && this.member.hasCommitted) return foundedRefusal(hello.clusterId, options.clusterId, options.name);
       return `E_CLUSTER_ID: the two ends belong to different clusters (got=${hello.clusterId}, allowed=${options.clusterId}). Check the address. ${clusterIdAdvice}`;
     }
     if (hello.minVersion > wireVersion || hello.maxVersion < wireVersion) {
@@ -247,22 +250,24 @@ export class PeerAdmission<M> {
     return `E_OTHER_HISTORY: ${options.name} has never met ${name}, so its cluster may lack the data of ${name}. ${volumesAdvice} Empty the directory of ${name} only if it has never been part of a running cluster.`;
   }
 
-  private versionProblem({ member: id, machine, presence }: Hello): string | undefined {
+  private versionProblem(hello: Hello): string | undefined {
+    const { member: id, machine, presence } = hello;
     const { versionInForce } = this.member;
     const known = machine?.version ?? 0;
     // The configuration has no name yet for an added member that has never run, so use the one from its hello.
     const name = presence?.name ?? memberName(this.config, id);
-    if (this.member.protocols.era !== undefined && !readsEras(presence)) return eraRefusal(id, name);
-    if (this.wiring.commandIds.isUsed && presence?.takesCommandIds !== true) return commandIdRefusal(id, name);
+    const missing = this.wiring.features.missingIn(hello);
+    if (missing !== undefined) return featureRefusal(id, name, missing);
     if (versionInForce <= Math.max(known, 1)) return undefined;
     return versionRefusal({ id, name, known }, { name: this.own.name, versionInForce });
   }
 
-  private membershipProblem({ member: id, presence }: Hello): string | undefined {
+  private membershipProblem(hello: Hello): string | undefined {
+    const { member: id, presence } = hello;
     const { roster } = this.member;
     const { config } = roster;
     if (this.isMember(id)) {
-      if (presence !== undefined || !isChanged(config)) return undefined;
+      if (announces(hello, 'membership') || !isChanged(config)) return undefined;
       return `E_VERSION: the membership has changed, and ${memberName(config, id)} runs a release that does not support membership changes. Upgrade it.`;
     }
     if (roster.mayBeNewMember(presence)) {
@@ -309,12 +314,6 @@ export class PeerAdmission<M> {
     this.isExcluded = true;
   }
 
-  /** True if `text` is a peer's `E_MEMBER_WIPED` refusal of this member's own disk id. */
-  namesOwnDisk(text: string): boolean {
-    const { identity } = this.member;
-    return identity !== undefined && isWipedRefusalOf(text, identity.diskId);
-  }
-
   /**
    * Records that the link to a peer is up or down. If the peer tracks incarnations, its start counter is forgotten when the link
    * closes. The incarnation handshake detects stale directories more reliably, because the current copy may have had fewer starts
@@ -329,6 +328,7 @@ export class PeerAdmission<M> {
 
   /** Forgets the hellos of removed members. Their disk ids are kept, as they are in the data directory. */
   forgetRemoved(): void {
+    this.wiring.features.forgetRemoved();
     const { presences } = this.member.roster;
     for (const known of [this.machines, this.trackingPeers, this.incarnations, this.quorums.ofPeers])
       for (const id of known.keys()) if (!presences.has(id)) known.delete(id);
@@ -349,29 +349,44 @@ export class PeerAdmission<M> {
    */
   remember(peer: MemberId, known: () => void): boolean {
     if (!this.quorums.remember(peer, known)) return false;
-    if (this.disks.has(peer)) return true;
+    const diskId = this.disks.get(peer);
+    if (diskId !== undefined) {
+      this.storeFeatures(peer, diskId);
+      return true;
+    }
     const contact = this.firstContacts.get(peer);
     if (contact === undefined || contact.saving) return false;
     contact.saving = true;
     const { member } = this;
-    member.options.storage.rememberPeer(peer, contact.diskId, (problem) =>
-      member.post(() => {
-        this.firstContacts.delete(peer);
-        if (problem !== undefined) {
-          const text = `cannot store the disk id of ${memberName(this.config, peer)}: ${problem.text}`;
-          throw new MemberStop(failure(problem.code, text, problem.exit));
-        }
-        this.disks.set(peer, contact.diskId);
-        member.amendIdentity({ peerDisks: new Map(this.disks) });
-        known();
-      }),
+    member.options.storage.rememberPeer(
+      peer,
+      contact.diskId,
+      (problem) =>
+        member.post(() => {
+          this.firstContacts.delete(peer);
+          if (problem !== undefined) {
+            const text = `cannot store the disk id of ${memberName(this.config, peer)}: ${problem.text}`;
+            throw new MemberStop(failure(problem.code, text, problem.exit));
+          }
+          this.disks.set(peer, contact.diskId);
+          member.amendIdentity({ peerDisks: new Map(this.disks) });
+          known();
+        }),
+      this.wiring.features.takeUnstored(),
     );
     return false;
+  }
+
+  /** The link does not wait for this write, and a failure does not stop the member, because peers and later hellos have the same records. */
+  private storeFeatures(peer: MemberId, diskId: string): void {
+    const { member } = this;
+    const records = this.wiring.features.takeUnstored();
+    const done = (problem?: Failure): void =>
+      problem && member.log('warn', `${problem.code}: cannot store what the peers support: ${problem.text}`);
+    if (records !== undefined) member.options.storage.rememberPeer(peer, diskId, done, records);
   }
 }
 
 function isCertificate(credentials: object | undefined): credentials is CertificateCredentials {
   return credentials !== undefined && 'commonName' in credentials && 'covers' in credentials;
 }
-
-const clusterIdAdvice = `${advice.sameCluster.operator}. If one had different values, ${advice.restartCorrected.operator}. A member that is added later, even to a forced cluster, ${advice.addedLater.operator}.`;

@@ -6,7 +6,7 @@ import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import type { LinkListener } from './member-link.ts';
-import { founderRefusedBy, isHistoryRefusalOf, isVersionRefusalOf, removingConfigId } from './parsed-refusals.ts';
+import type { LinkRefusal } from './refusal-fields.ts';
 
 /** The reason with which a member closes its links after learning that its disk was wiped. */
 export const wipedReason = 'E_MEMBER_WIPED: the data directory of this member was replaced; it cannot join';
@@ -24,7 +24,7 @@ const wipedFailure = failure('E_MEMBER_WIPED', splitCode(wipedText).text, 65);
 export class Exclusion<M> {
   private readonly parts: {
     readonly member: Member<M>;
-    readonly admission: Uses<PeerAdmission<M>, 'isExcluded' | 'config' | 'exclude' | 'namesOwnDisk'>;
+    readonly admission: Uses<PeerAdmission<M>, 'isExcluded' | 'config' | 'exclude'>;
     listener(): Pick<LinkListener, 'removed'>;
   };
   private readonly endLinks: () => void;
@@ -35,24 +35,32 @@ export class Exclusion<M> {
     this.endLinks = endLinks;
   }
 
+  namesOwnDisk({ code, fields }: LinkRefusal): boolean {
+    const { identity } = this.parts.member;
+    return code === 'E_MEMBER_WIPED' && identity !== undefined && fields.diskId === identity.diskId;
+  }
+
   /** Logs a warning from the transport, and excludes or stops this member if the warning is such a refusal. */
-  onWarning(peer: MemberId | undefined, text: string): void {
+  onWarning(peer: MemberId | undefined, refusal: LinkRefusal): void {
     const { admission, member } = this.parts;
-    const isOtherHistory = splitCode(text).code === 'E_OTHER_HISTORY';
-    const wiped = admission.namesOwnDisk(text) || (this.hasFoundedAlone && isHistoryRefusalOf(text, member.history));
+    const { code, text, fields } = refusal;
+    const isOtherHistory = code === 'E_OTHER_HISTORY';
+    const namesOwnHistory = isOtherHistory && member.history !== undefined && fields.history === member.history;
+    const wiped = this.namesOwnDisk(refusal) || (this.hasFoundedAlone && namesOwnHistory);
     if (wiped && !this.hasLoggedWiped) {
       this.hasLoggedWiped = true;
       member.log('error', wipedText);
     }
     member.log(wiped || isOtherHistory ? 'error' : 'warn', text, peer);
-    const owner = founderRefusedBy(text, member.options.clusterId);
-    if (owner !== undefined) member.post(() => this.stopFounding(owner));
-    const isRemoved = removingConfigId(text, member.options.self) > admission.config.id;
+    if (code === 'E_CLUSTER_ID' && fields.clusterId === member.options.clusterId)
+      member.post(() => this.stopFounding(fields.owner ?? ''));
+    const namesSelf = fields.member === member.options.self;
+    const isRemoved = code === 'E_REMOVED' && namesSelf && (fields.configId ?? 0) > admission.config.id;
     // An empty directory takes the id of the first start, which an earlier repair has removed.
     const isEmptied = isRemoved && this.replacesWiped && admission.config.id === 0 && member.identity?.peerDisks.size === 0;
     if (isRemoved && !isEmptied) member.post(() => this.parts.listener().removed());
     if (wiped || isEmptied) member.post(() => this.withdraw());
-    if (isVersionRefusalOf(text, member.options.self))
+    if (code === 'E_VERSION' && namesSelf)
       member.post(() => {
         throw new MemberStop(failure('E_VERSION', splitCode(text).text, 70));
       });

@@ -1,15 +1,17 @@
 import { failure, frameTypes, parseFrame } from '@quorate/interface';
 import type { HistoryReport, Identity, LinkId, MemberId, MemberInfo } from '@quorate/interface';
+import type { PeerFeatures } from '../features/features.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { isHistoryId } from './history-id.ts';
-import { otherHistoryRefusal } from './parsed-refusals.ts';
+import { otherHistoryRefusal } from './link-refusals.ts';
 
 /** The operations on links that the agreement needs. They include the links whose handshake is in progress. */
 interface HistoryLinks {
   all(): Iterable<{ readonly peer: MemberId; readonly link: LinkId }>;
   isUp(peer: MemberId): boolean;
+  readonly features: PeerFeatures;
   send(link: LinkId, report: HistoryReport): void;
   refuse(link: LinkId, refusal: string, isNew: boolean): void;
 }
@@ -43,7 +45,7 @@ export class History<M> {
   announce(peer: MemberId, link: LinkId): void {
     const { member } = this;
     const id = member.history ?? member.identity?.historyCandidate;
-    if (id !== undefined && member.roster.presences.get(peer)?.takesHistory === true)
+    if (id !== undefined && this.links.features.has(peer, 'history'))
       this.links.send(link, { kind: 'history', id, isAgreed: member.history !== undefined });
   }
 
@@ -98,7 +100,7 @@ export class History<M> {
     const isReady = ({ id, diskId }: MemberInfo): boolean =>
       (diskId === '' && !peerDisks.has(id)) ||
       id === options.self ||
-      (roster.presences.get(id)?.takesHistory === true && this.links.isUp(id));
+      (this.links.features.has(id, 'history') && this.links.isUp(id));
     return leading && roster.config.members.every(isReady);
   }
 

@@ -1,5 +1,6 @@
 import { encodeConfig, frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { Lane, LinkId, MemberId, RuntimeMessage, Send, TransportHandlers, WriteNumber } from '@quorate/interface';
+import type { PeerFeatures } from '../features/features.ts';
 import type { PeerAdmission } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';
 import { Exclusion, wipedReason } from './exclusion.ts';
@@ -16,6 +17,7 @@ import type { LinkStatus, LinkProblem } from '../replica-status.ts';
 import { isAnsweredBySuccessor } from '../membership/same-address.ts';
 import { advanceEra, attach, newMemberLink } from './member-link.ts';
 import type { LinkListener, MemberLink } from './member-link.ts';
+import { readRefusal } from './refusal-fields.ts';
 
 /** What most components need of the links: who is connected, and a way to send. */
 export type PeerLinks = Pick<Links<unknown>, 'linkOf' | 'peerOf' | 'peers' | 'sendRuntime'>;
@@ -51,6 +53,7 @@ export class Links<M> {
     member: Member<M>;
     admission: PeerAdmission<M>;
     tracker: IncarnationTracker<M>;
+    features: PeerFeatures;
     listener: () => LinkListener;
   }) {
     const { member, admission, tracker } = parts;
@@ -61,6 +64,7 @@ export class Links<M> {
     this.watch = new LeaderWatch(member);
     this.causes = new LinkCauses(member);
     this.history = new History(member, {
+      features: parts.features,
       all: () => this.byLink.values(),
       isUp: (peer) => this.linkOf(peer) !== undefined,
       send: (link, report) => this.sendRuntime(link, 'control', report, []),
@@ -150,13 +154,15 @@ export class Links<M> {
     return [...this.byPeer.values()].filter(({ up }) => up).map(({ peer }) => peer);
   }
 
-  private onWarning(peer: MemberId | undefined, text: string): void {
-    if (codeOf(text) === 'E_PEER_ID' && isAnsweredBySuccessor(this.admission.config, this.member.options.self, peer)) return;
-    const wiped = this.admission.namesOwnDisk(text);
+  private onWarning(peer: MemberId | undefined, warning: string): void {
+    const refusal = readRefusal(warning);
+    const { code, text } = refusal;
+    if (code === 'E_PEER_ID' && isAnsweredBySuccessor(this.admission.config, this.member.options.self, peer)) return;
+    const wiped = this.exclusion.namesOwnDisk(refusal);
     // While its disk is stalled this member refuses the links itself, which is no problem of the peer.
-    if (peer !== undefined && !this.member.diskHealth.isStalled) this.lastProblems.set(peer, { peer, code: codeOf(text), wiped });
+    if (peer !== undefined && !this.member.diskHealth.isStalled) this.lastProblems.set(peer, { peer, code, wiped });
     this.causes.warned(peer, text);
-    this.exclusion.onWarning(peer, text);
+    this.exclusion.onWarning(peer, refusal);
   }
 
   private linkUp(peer: MemberId, link: LinkId): void {
@@ -213,7 +219,8 @@ export class Links<M> {
     return this.byPeer.get(peer)?.era;
   }
 
-  private linkDown(link: LinkId, reason: string): void {
+  private linkDown(link: LinkId, cause: string): void {
+    const { code, text: reason } = readRefusal(cause);
     const state = this.byLink.get(link);
     if (state === undefined) return; // This member closed the link itself.
     this.byLink.delete(link);
@@ -228,8 +235,7 @@ export class Links<M> {
     this.outbox.drop(link);
     // Record the reason here, because the transport may suppress a repeated warning, and the status must show the closed link at
     // once.
-    if (this.admission.isMember(state.peer))
-      this.lastProblems.set(state.peer, { peer: state.peer, code: codeOf(reason), wiped: false });
+    if (this.admission.isMember(state.peer)) this.lastProblems.set(state.peer, { peer: state.peer, code, wiped: false });
     if (!state.up) return;
     state.up = false;
     this.member.emit({ type: 'link', stage: 'down', peer: state.peer, link, reason });
@@ -427,10 +433,6 @@ export class Links<M> {
         gatedBytes: this.outbox.gatedBytes(link),
       }));
   }
-}
-
-function codeOf(text: string): string | undefined {
-  return /^E_[A-Z_]+/u.exec(text)?.[0];
 }
 
 /**

@@ -56,11 +56,11 @@ export class PeerSurvey<M> {
 
   /** Polls for new calls, and answers those that wait for nobody. Returns the time at which it must be called again. */
   proceed(now: number): number {
-    const { member, links, roster } = this.parts;
+    const { member, links } = this.parts;
     let asked: Call['asked'];
     for (const call of this.calls.splice(0)) {
       call.asked ??= asked ??= { round: this.poll.send(), atMs: now, commit: member.core?.status().commit ?? 0 };
-      const isAwaited = (id: MemberId): boolean => roster.presences.get(id) !== undefined && !call.answers.has(id);
+      const isAwaited = (id: MemberId): boolean => this.parts.features.has(id, 'membership') && !call.answers.has(id);
       if (now < call.deadlineMs && links.peers().some(isAwaited)) this.calls.push(call);
       else member.deliver(() => call.done(undefined, this.report(call)), 0, undefined, undefined);
     }
@@ -78,7 +78,7 @@ export class PeerSurvey<M> {
       return {
         ...this.contactOf(id),
         role: id === leader ? 'leader' : roleOf(roster.config, id) === 'voter' ? 'follower' : 'learner',
-        reachable: answer !== undefined || (roster.presences.get(id) === undefined && links.linkOf(id) !== undefined),
+        reachable: answer !== undefined || (!this.parts.features.has(id, 'membership') && links.linkOf(id) !== undefined),
         applied: answer?.applied,
         lag: answer && entriesBetween(answer.applied, commit),
         roundTripMs: answer?.roundTripMs,

@@ -81,7 +81,13 @@ function setUp(): Scenario {
     superseded: (peer) => links.endSuperseded(peer),
   });
   tracker.begin(0, () => undefined);
-  const links = new Links({ member, admission, tracker, listener: () => ({ up() {}, down() {} }) as never });
+  const links = new Links({
+    member,
+    admission,
+    tracker,
+    features: { has: () => false },
+    listener: () => ({ up() {}, down() {} }) as never,
+  });
   links.begin();
   const say = (link: LinkId, message: RuntimeMessage): void =>
     links.frame(link, frameHead(frameTypes.runtime, 0, runtimeCodec.encode(message)));

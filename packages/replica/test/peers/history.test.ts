@@ -28,6 +28,7 @@ function scene(identity: object = {}) {
     post: (task: () => void) => task(),
   };
   const history = new History(member as unknown as Member<unknown>, {
+    features: { has: (peer) => member.roster.presences.get(peer)?.takesHistory === true },
     all: () => [{ peer: 2, link: 2 }],
     isUp: (peer) => up.has(peer),
     send: (_link, { id, isAgreed }) => sent.push(`${isAgreed ? 'agreed' : 'candidate'} ${id}`),

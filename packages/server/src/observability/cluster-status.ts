@@ -16,6 +16,8 @@ export interface ClusterStatus {
   readonly memory?: ReplicaStatus['memory'];
   /** The unfinished repairs and other membership changes, if there are any. */
   readonly pendingChanges?: readonly (Omit<PendingChange, 'id'> & { readonly id: string })[] | undefined;
+  /** The features that members hold back, if there are any. */
+  readonly pendingFeatures?: ReplicaStatus['pendingFeatures'];
   /** The repairs that this member has had, granted and put off, if it has self-repair. */
   readonly repairs?: ReplicaStatus['repairs'];
   readonly members: readonly {
@@ -43,6 +45,7 @@ export function clusterStatus(
     leader,
     memory,
     pendingChanges,
+    pendingFeatures,
     repairs,
     links = [],
     troubles = [],
@@ -60,6 +63,7 @@ export function clusterStatus(
     leader: leader === undefined ? null : memberName(config, leader),
     ...(memory && { memory }),
     ...(pendingChanges && { pendingChanges: pendingChanges.map((change) => ({ ...change, id: change.id.toString(16) })) }),
+    ...(pendingFeatures && { pendingFeatures }),
     ...(repairs && { repairs }),
     members: config.members.map(({ id }) => {
       const peer = peers.get(id);

@@ -8,7 +8,7 @@ export function recordingStorage(storage: Storage, ledger: Ledger, record: Membe
   let journal: Journal | undefined;
   return {
     open: (expected, done) => storage.open(expected, done),
-    rememberPeer: (peer, diskId, done) => storage.rememberPeer(peer, diskId, done),
+    rememberPeer: (...values) => storage.rememberPeer(...values),
     ...(storage.readLives === undefined ? {} : { readLives: (done) => storage.readLives?.(done) }),
     ...(storage.writeLives === undefined
       ? {}

@@ -24,7 +24,10 @@ export function encodeIdentity(identity: Identity, formatVersion: number, crc32:
   const peers = [...peerDisks].sort(([a], [b]) => a - b);
   const layout = isShared ? { format: sharedFormat, shared: true } : { format: directoryFormat };
   const fields = { ...layout, clusterId, member, name, protocol, protocolFormat: formatVersion, diskId, incarnation, peers };
-  return encodeChecked({ ...fields, machine, quorumSizes, history, historyCandidate }, crc32);
+  return encodeChecked(
+    { ...fields, machine, quorumSizes, history, historyCandidate, peerFeatures: identity.peerFeatures },
+    crc32,
+  );
 }
 
 /** Creates the identity of a new directory. */
@@ -121,7 +124,7 @@ function identityOf(fields: Partial<Record<string, unknown>>): Identity | undefi
     peerDisks.set(peer, disk);
   }
   const machine = machineOf(fields['machine']);
-  const { quorumSizes, history, historyCandidate } = fields;
+  const { quorumSizes, history, historyCandidate, peerFeatures } = fields;
   if (quorumSizes !== undefined && !isSizeList(quorumSizes)) return undefined;
   const identity = { clusterId, member, name, protocol, diskId, incarnation, peerDisks };
   return {
@@ -130,6 +133,7 @@ function identityOf(fields: Partial<Record<string, unknown>>): Identity | undefi
     ...(quorumSizes && { quorumSizes }),
     ...(typeof history === 'string' && { history }),
     ...(typeof historyCandidate === 'string' && { historyCandidate }),
+    ...(Array.isArray(peerFeatures) && { peerFeatures }),
   };
 }
 

@@ -61,7 +61,7 @@ export async function gatherStatus(context: ServerContext): Promise<object> {
       placement: partitions[0]?.placement,
       health: worstFirst[rank],
     }));
-  const { name, clusterId, protocol, history, leader, memory, pendingChanges, repairs } = clusterStatus(
+  const { name, clusterId, protocol, history, leader, memory, pendingChanges, pendingFeatures, repairs } = clusterStatus(
     replica.status(),
     host.monotonicMs(),
   );
@@ -74,6 +74,7 @@ export async function gatherStatus(context: ServerContext): Promise<object> {
     leader,
     memory,
     pendingChanges,
+    pendingFeatures,
     repairs,
     health: health(),
     nodes,

@@ -1,0 +1,78 @@
+import { envelopeKinds } from '../apply/envelope.ts';
+
+/** The replicated state that shows whether a feature is active. */
+export interface FeatureState {
+  readonly commandIds: { readonly isUsed: boolean };
+  readonly protocols: { readonly eraNumber: number };
+}
+
+/** The part of a member that decides which features it offers. */
+interface Setting {
+  readonly keepsHistory: boolean;
+  readonly share: object | undefined;
+  readonly options: { readonly allowJoin?: object | undefined };
+}
+
+interface FeatureRule {
+  /** Its place in the sets that members send and store, up to 30. A released bit keeps its meaning. */
+  readonly bit: number;
+  /** Set if it needs the support of every member, and not only of one peer. The text names it in errors. */
+  readonly ofAll?: string;
+  /** Default: every member of this release supports it. */
+  readonly isOffered?: (member: Setting) => boolean;
+  /** A kind of entry that no leader proposes until all members support the feature. The first such entry activates it. */
+  readonly entry?: keyof typeof envelopeKinds;
+  /** True from the index that has activated it. Members without it cannot read the log from there on, and are refused. */
+  readonly isActive?: (state: FeatureState) => boolean;
+}
+
+const table = {
+  membership: { bit: 0, ofAll: 'membership changes' },
+  stateHashes: { bit: 1 },
+  transfers: { bit: 2 },
+  joins: { bit: 3 },
+  // A node cannot ask to stay a learner.
+  learners: {
+    bit: 4,
+    isOffered: ({ options, share }: Setting): boolean => options.allowJoin !== undefined && share === undefined,
+  },
+  // The members of a node's groups are replaced by the placer.
+  repairs: { bit: 5, ofAll: 'self-repair', isOffered: ({ share }: Setting): boolean => share === undefined },
+  history: { bit: 6, ofAll: 'history id', isOffered: ({ keepsHistory }: Setting): boolean => keepsHistory },
+  commandIds: {
+    bit: 7,
+    ofAll: 'commands with ids',
+    entry: 'idCommand',
+    isActive: (state: FeatureState): boolean => state.commandIds.isUsed,
+  },
+  // A seal is not listed as `entry`, because the caller of a change may excuse members that are down.
+  protocolChange: {
+    bit: 8,
+    ofAll: 'change of protocol',
+    isActive: (state: FeatureState): boolean => state.protocols.eraNumber > 0,
+  },
+} as const;
+
+export type Feature = keyof typeof table;
+
+/** Everything that a release must ask about before it uses it with other members. */
+export const featureTable: Readonly<Record<Feature, FeatureRule>> = table;
+
+export const allFeatures = Object.keys(featureTable) as readonly Feature[];
+
+/** The feature that each kind of entry needs, by the number of the kind. */
+export const featureOfEntry: readonly (Feature | undefined)[] = Array.from({ length: 256 }, (_, kind) =>
+  allFeatures.find((feature) => {
+    const { entry } = featureTable[feature];
+    return entry !== undefined && envelopeKinds[entry] === kind;
+  }),
+);
+
+/** Returns the set of the features that match. */
+export function featureSet(matches: (feature: Feature) => boolean): number {
+  return allFeatures.reduce((set, feature) => (matches(feature) ? set | (1 << featureTable[feature].bit) : set), 0);
+}
+
+export function hasFeature(set: number | undefined, feature: Feature): boolean {
+  return ((set ?? 0) & (1 << featureTable[feature].bit)) !== 0;
+}

@@ -1,0 +1,119 @@
+import type { Hello, MemberFeatures } from '@quorate/interface';
+import { expect, test } from 'vitest';
+import { allFeatures, featureSet, featureTable } from '../../src/features/feature-table.ts';
+import { Features } from '../../src/features/features.ts';
+import { featuresIn, withFeatures } from '../../src/features/hello-features.ts';
+import { jsonCodec } from '../fixtures/json-codec.ts';
+import { configOf } from '../fixtures/sample-era.ts';
+
+const current = featureSet((feature) => feature !== 'learners');
+const preview4 = featureSet((feature) => !['learners', 'history', 'commandIds', 'protocolChange'].includes(feature));
+const ofThird = (incarnation: number, features: number) => ({ member: 3, incarnation, features });
+
+function hello(member: number, own: number, known: MemberFeatures[] = []): Hello {
+  return {
+    ...withFeatures({ kind: 'hello', member, incarnation: 1, presence: {}, machine: {} } as Hello, own),
+    features: { own, known },
+  };
+}
+
+/** Member 1 of three, which has met both others in an earlier run. */
+function scene(peerFeatures: MemberFeatures[] = [], options: object = {}) {
+  const config = configOf(1, 2, 3);
+  const identity = { peerDisks: new Map([2, 3].map((id) => [id, `disk-${id}`])), peerFeatures };
+  const roster = { config, presences: new Map(), info: (id: number) => config.members.find((info) => info.id === id) };
+  const member = {
+    options: { self: 1, runtimeCodec: jsonCodec('runtime'), ...options },
+    keepsHistory: true,
+    identity,
+    roster,
+    protocols: { eraNumber: 0 },
+  };
+  const commandIds = { isUsed: false };
+  const features = new Features({ member, apply: { commandIds }, tracker: { knows: () => false } } as never);
+  features.begin(identity as never);
+  return { features, member, commandIds };
+}
+
+test('each feature has a bit of its own, and the released bits stay', () => {
+  const byBit = allFeatures.toSorted((a, b) => featureTable[a].bit - featureTable[b].bit);
+  expect(byBit.map((feature) => featureTable[feature].bit)).toEqual([...byBit.keys()]);
+  expect(byBit.slice(0, 9).join()).toBe(
+    'membership,stateHashes,transfers,joins,learners,repairs,history,commandIds,protocolChange',
+  );
+});
+
+test('a hello shows its features to Previews 1 to 5, and keeps those of a later release', () => {
+  for (const own of [current, preview4, featureSet(() => true)])
+    expect(featuresIn({ ...hello(2, own), features: undefined } as never)).toBe(own % 2 ** 9);
+  expect(featuresIn({} as Hello)).toBe(0);
+  expect(featuresIn(hello(2, current + 2 ** 30))).toBe(current + 2 ** 30);
+});
+
+test.each([
+  ['nobody remembers it', 'unknown', [], []],
+  ['this member remembers it', 'supported', [ofThird(1, current)], []],
+  ['a peer remembers it', 'supported', [], [ofThird(1, current)]],
+  ['a peer has seen its upgrade', 'supported', [ofThird(1, preview4)], [ofThird(2, current)]],
+  ['a peer has seen its rollback', 'lacking', [ofThird(2, current)], [ofThird(3, preview4)]],
+  ['a peer has missed its rollback', 'lacking', [ofThird(3, preview4)], [ofThird(2, current)]],
+])('if a member is down and %s, a feature is %s', (_title, support, stored, heard) => {
+  const { features } = scene(stored);
+  features.met(hello(2, current, heard));
+  expect([features.supportOf(3, 'commandIds'), features.has(3, 'commandIds')]).toEqual([support, false]);
+  expect(features.behind('commandIds')).toEqual(support === 'supported' ? [] : [3]);
+});
+
+test('without a record, the data of older releases counts, and a member that has never run is not waited for', () => {
+  const { features, member } = scene();
+  member.identity.peerDisks.set(2, 'ab00001d01.v2').delete(3);
+  Object.assign(member.roster.config.members[2], { diskId: '' });
+  expect([features.behind('commandIds'), features.behind('repairs'), features.behind('membership')]).toEqual([[], [2], [2]]);
+  Object.assign(member, { history: 'aa' });
+  expect([features.behind('repairs'), features.behind('history')]).toEqual([[], []]);
+});
+
+test('records are stored only when they change, also after a data directory was put back', () => {
+  const { features } = scene([ofThird(7, current)]);
+  features.met(hello(3, current));
+  expect(features.takeUnstored()).toBeUndefined();
+  features.met(hello(3, preview4));
+  expect([features.takeUnstored(), features.takeUnstored()]).toEqual([[ofThird(8, preview4)], undefined]);
+});
+
+test('a hello passes on the records of the current peers only', () => {
+  const { features, member } = scene([{ ...ofThird(1, current), member: 8 }]);
+  features.met(hello(7, current));
+  features.forgetRemoved();
+  features.met(
+    hello(
+      2,
+      current,
+      [1, 3, 9].map((id) => ({ ...ofThird(1, current), member: id })),
+    ),
+  );
+  const { runtimeCodec } = member.options;
+  const sent = runtimeCodec.decode(features.withKnown(runtimeCodec.encode(hello(1, current)))) as Hello;
+  expect(sent.features?.known.map((record) => record.member)).toEqual([3, 2]);
+});
+
+test('an older member holds a feature back until it is active, and lacks it from then on', () => {
+  const { features, commandIds } = scene([ofThird(1, current)]);
+  const pending = () => features.status().pendingFeatures?.map(({ feature, waitsFor }) => `${feature} ${waitsFor.join()}`);
+  features.met(hello(2, preview4));
+  expect(pending()).toEqual(['history m2', 'commandIds m2', 'protocolChange m2']);
+  expect(features.entryObstacle('commandIds')).toContain('m2 runs an older release');
+  expect(features.missingIn(hello(2, preview4))).toBeUndefined();
+  commandIds.isUsed = true;
+  expect([features.entryObstacle('commandIds'), features.missingIn(hello(2, preview4))]).toEqual([undefined, 'commandIds']);
+  expect(pending()).toEqual(['history m2', 'protocolChange m2']);
+  features.met(hello(2, current));
+  expect(pending()).toBeUndefined();
+});
+
+test('a caller that knows of further members decides in place of the leader', () => {
+  const obstacle = (options: object) => scene([], options).features.entryObstacle('commandIds');
+  expect(obstacle({})).toContain('m2 has not connected');
+  expect(obstacle({ featureObstacle: (feature: string) => `no ${feature}` })).toBe('no commandIds');
+  expect(obstacle({ commandIdObstacle: () => undefined })).toBeUndefined();
+});
