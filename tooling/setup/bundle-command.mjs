@@ -20,7 +20,7 @@ const childPrograms = [
  *   relative paths and depends on all third-party packages itself
  */
 export async function bundleCommand(folder, { isAssembled = false } = {}) {
-  if (!existsSync(join(folder, 'dist', 'main.js'))) return;
+  if (!hasCommand(folder)) return;
   // This module is loaded before the dependencies are installed.
   const { build } = await import('rolldown');
   const cwd = realpathSync(folder);
@@ -32,12 +32,17 @@ export async function bundleCommand(folder, { isAssembled = false } = {}) {
     tsconfig: false,
     checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
     makeAbsoluteExternalsRelative: false,
-    plugins: [externalThirdParty(dir, isAssembled), originalLocations(dir)],
+    plugins: [externalThirdParty(dir, isAssembled), originalLocations(dir, isAssembled)],
     write: false,
     // Without minifying, stack traces have the names of the functions, and each module begins with its path.
     output: { dir, minify: false, comments: false, sourcemap: !isAssembled, sourcemapExcludeSources: true },
   });
   replaceFiles(dir, new Map(output.map(({ fileName, code, source }) => [fileName, code ?? source])));
+}
+
+/** True if a compiled package has a command. */
+export function hasCommand(folder) {
+  return existsSync(join(folder, 'dist', 'main.js'));
 }
 
 /** Leaves third-party packages out. In the workspace only the importing package can find them by name, so they get a path. */
@@ -52,15 +57,18 @@ function externalThirdParty(dir, isAssembled) {
 }
 
 /** Gives each module the `import.meta.url` of its compiled file, and its source map. */
-function originalLocations(dir) {
-  const handler = (file) => {
-    const url = `new URL(${JSON.stringify(relativeUrl(dir, file))}, import.meta.url).href`;
-    return {
-      code: readFileSync(file, 'utf8').replaceAll('import.meta.url', url),
-      map: existsSync(`${file}.map`) ? readFileSync(`${file}.map`, 'utf8') : undefined,
-    };
-  };
-  return { name: 'original-locations', load: { filter: { id: /[\\/]dist[\\/].+\.js$/u }, handler } };
+function originalLocations(dir, isAssembled) {
+  const name = 'original-locations';
+  const id = /[\\/]dist[\\/].+\.js$/u;
+  const withUrl = (code, file) =>
+    code.replaceAll('import.meta.url', `new URL(${JSON.stringify(relativeUrl(dir, file))}, import.meta.url).href`);
+  // Without source maps, only a few modules need the slow call from the bundler into JavaScript.
+  if (isAssembled) return { name, transform: { filter: { id, code: 'import.meta.url' }, handler: withUrl } };
+  const handler = (file) => ({
+    code: withUrl(readFileSync(file, 'utf8'), file),
+    map: existsSync(`${file}.map`) ? readFileSync(`${file}.map`, 'utf8') : undefined,
+  });
+  return { name, load: { filter: { id }, handler } };
 }
 
 function relativeUrl(dir, file) {

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { bundleCommand } from './bundle-command.mjs';
 
@@ -20,9 +20,7 @@ export async function assemble(tree, folders) {
     mkdirSync(directory, { recursive: true });
     writeFileSync(join(directory, 'package.json'), `${JSON.stringify({ name, version, private: true, type, browser })}\n`);
     for (const part of ['dist', 'bin', 'page'])
-      if (existsSync(join(tree, folder, part)))
-        cpSync(join(tree, folder, part), join(directory, part), { recursive: true, filter: isForUsers });
-    for (const file of textsBelow(directory)) writeFileSync(file, linked(readFileSync(file, 'utf8'), file, files));
+      if (existsSync(join(tree, folder, part))) copyLinked(join(tree, folder, part), join(directory, part), files);
   }
   for (const { manifest } of parts) await bundleCommand(join(dist, partName(manifest)), { isAssembled: true });
 }
@@ -69,10 +67,16 @@ function isForUsers(path) {
   return !/\.(map|tsbuildinfo)$/.test(path);
 }
 
-function textsBelow(directory) {
-  return readdirSync(directory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && /\.(m?js|d\.ts)$/.test(entry.name))
-    .map((entry) => join(entry.parentPath, entry.name));
+/** Copies a folder, and rewrites the imports on the way, because writing thousands of files twice takes seconds. */
+function copyLinked(source, target, files) {
+  mkdirSync(target);
+  for (const name of readdirSync(source).filter(isForUsers)) {
+    const [from, to] = [join(source, name), join(target, name)];
+    const stats = statSync(from);
+    if (stats.isDirectory()) copyLinked(from, to, files);
+    else if (/\.(m?js|d\.ts)$/.test(name)) writeFileSync(to, linked(readFileSync(from, 'utf8'), to, files), { mode: stats.mode });
+    else copyFileSync(from, to);
+  }
 }
 
 function linked(text, file, files) {
