@@ -1,8 +1,10 @@
 // Bundles the commands of the given package folders, or of all, after "tsc -b".
 import { join } from 'node:path';
 import process from 'node:process';
-import { bundleCommand } from './bundle-command.mjs';
+import { bundleCommand, hasCommand } from './bundle-command.mjs';
+import { bundle } from './compile.mjs';
 import { root, workspaceFolders } from './repository.mjs';
 
 const given = process.argv.slice(2);
-for (const folder of given.length > 0 ? given : workspaceFolders().map((name) => join(root, name))) await bundleCommand(folder);
+if (given.length === 0) await bundle(workspaceFolders().filter((folder) => hasCommand(join(root, folder))));
+for (const folder of given) await bundleCommand(folder);

@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
-import { bundleCommand } from './bundle-command.mjs';
+import { bundleCommand, hasCommand } from './bundle-command.mjs';
+import { bundleOutdated } from './bundle-stamps.mjs';
 import { Problem } from './problem.mjs';
 import { cacheFolder, readJson, root } from './repository.mjs';
 import { withLock } from './with-lock.mjs';
@@ -19,16 +20,26 @@ export function compile(folders) {
   return withLock(join(cacheFolder, 'compile.lock'), async () => {
     await runTool('packages/codec-protobuf/scripts/generate.mjs', []);
     if (built.length > 0) await runTool('node_modules/typescript/bin/tsc', ['-b', ...built]);
-    for (const folder of built.map((name) => join(root, name))) {
-      await bundleCommand(folder);
-      if (existsSync(join(folder, 'vite.config.ts'))) await runTool('node_modules/vite/bin/vite.js', ['build'], folder);
-    }
+    await bundle(built);
+  });
+}
+
+/** Bundles the commands and pages of compiled packages, unless they are up to date. */
+export function bundle(folders) {
+  const bundled = folders.filter((folder) => hasCommand(join(root, folder)) || hasPage(folder));
+  return bundleOutdated(root, bundled, async (folder) => {
+    await bundleCommand(join(root, folder));
+    if (hasPage(folder)) await runTool('node_modules/vite/bin/vite.js', ['build'], join(root, folder));
   });
 }
 
 /** Generates the codecs, without which editors and tests cannot load the sources. */
 export function generate() {
   return compile([]);
+}
+
+function hasPage(folder) {
+  return existsSync(join(root, folder, 'vite.config.ts'));
 }
 
 async function runTool(script, args, cwd = root) {
