@@ -14,12 +14,13 @@ import { withLock } from './with-lock.mjs';
  * Callers take turns, because pnpm and changesets start the scripts of several packages at once.
  *
  * @param {readonly string[]} folders
+ * @param {readonly string[]} flags further arguments for the compiler
  */
-export function compile(folders) {
+export function compile(folders, flags = []) {
   const built = folders.filter((folder) => readJson(folder, 'package.json').scripts?.build !== undefined);
   return withLock(join(cacheFolder, 'compile.lock'), async () => {
     await runTool('packages/codec-protobuf/scripts/generate.mjs', []);
-    if (built.length > 0) await runTool('node_modules/typescript/bin/tsc', ['-b', ...built]);
+    if (built.length > 0) await runTool('node_modules/typescript/bin/tsc', ['-b', ...flags, ...built]);
     await bundle(built);
   });
 }

@@ -19,7 +19,8 @@ await runMain(async () => {
   }
   const folders = workspaceFolders().filter((folder) => readJson(folder, 'package.json').private !== true);
   await prepare();
-  await compile(folders);
+  // Whoever installs a commit needs only the output, which is the same without the type check. Releases are built with the check.
+  await compile(folders, ['--noCheck']);
   linkCommands(root, readJson('package.json').bin);
   await assemble(root, folders);
   return 0;
