@@ -5,6 +5,7 @@ import process from 'node:process';
 import { promisify } from 'node:util';
 import { bundleCommand, hasCommand } from './bundle-command.mjs';
 import { bundleOutdated } from './bundle-stamps.mjs';
+import { compilerEnvironment } from './compiler-environment.mjs';
 import { Problem } from './problem.mjs';
 import { cacheFolder, readJson, root } from './repository.mjs';
 import { withLock } from './with-lock.mjs';
@@ -45,7 +46,7 @@ function hasPage(folder) {
 
 async function runTool(script, args, cwd = root) {
   // Vitest sets NODE_ENV, with which Vite would build another page than for users.
-  const env = { ...process.env, NODE_ENV: 'production' };
+  const env = { ...compilerEnvironment(), NODE_ENV: 'production' };
   try {
     await promisify(execFile)(process.execPath, [join(root, script), ...args], { cwd, env, maxBuffer: 1 << 26 });
   } catch ({ stdout, stderr }) {

@@ -1,5 +1,6 @@
 import process from 'node:process';
 import { run } from '../child.mjs';
+import { compilerEnvironment } from '../compiler-environment.mjs';
 import { runPnpm } from '../pnpm.mjs';
 import { say } from '../progress.mjs';
 import { root } from '../repository.mjs';
@@ -35,7 +36,7 @@ export async function runChecks(env, names) {
   say('running checks');
   for (const check of chosen) {
     const started = Date.now();
-    const { code, output } = await runCheck(check, env);
+    const { code, output } = await runCheck(check, compilerEnvironment(env));
     const seconds = ((Date.now() - started) / 1000).toFixed(1);
     process.stdout.write(`${code === 0 ? '✓' : '✗'} ${check.name.padEnd(12)} ${seconds} s\n`);
     if (code === 0) continue;
