@@ -50,7 +50,8 @@ export function applyNames(directory, { nameOf, rewrite, rewriteDocument, site }
   const { name } = readManifest(directory);
   for (const file of filesBelow(directory).filter((path) => textFile.test(path))) {
     const text = readFileSync(join(directory, file), 'utf8');
-    writeFileSync(join(directory, file), file.endsWith('.md') ? rewriteDocument(text) : rewrite(text));
+    const renamed = file.endsWith('.md') ? rewriteDocument(text) : rewrite(text);
+    if (renamed !== text) writeFileSync(join(directory, file), renamed);
   }
   const manifest = readManifest(directory);
   const repository = { ...manifest.repository, url: `git+${site}.git` };

@@ -9,6 +9,7 @@ import { startRegistry } from './loopback-registry.mjs';
 import { waitingChangesets } from './next-versions.mjs';
 import { filesBelow, publicPackages, readManifest, writeJson } from './public-packages.mjs';
 import { publishOrder } from './publish-order.mjs';
+import { publishDirectory } from './published-form.mjs';
 import { buildStage } from './stage.mjs';
 import { packAll, packBundle, tarballOf, unpack } from './tarballs.mjs';
 
@@ -25,7 +26,12 @@ const ownName = ['--scope', '@acme', '--repository', 'https://git.example/acme/c
  */
 export async function tryTwoReleases({ stage, directory }) {
   const copy = join(directory, 'checkout');
-  cpSync(stage, copy, { recursive: true, verbatimSymlinks: true });
+  // Packing writes these folders anew, and they have thousands of files.
+  const packed = new Set([
+    join(stage, 'dist'),
+    ...publicPackages(stage).map(({ folder }) => publishDirectory(join(stage, folder))),
+  ]);
+  cpSync(stage, copy, { recursive: true, verbatimSymlinks: true, filter: (path) => !packed.has(path) });
   const registry = await startRegistry(join(directory, 'verdaccio'));
   const trial = { copy, registry, tarballs: join(copy, '.cache', 'tarballs'), project: join(directory, 'project') };
   const results = [];
