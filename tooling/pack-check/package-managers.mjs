@@ -23,6 +23,7 @@ export async function tryPackageManagers({ directory }) {
   // Yarn does not read npm's settings.
   const registry = await runChild('npm', ['config', 'get', 'registry'], { cwd: directory, limitMs });
   const env = {
+    YARN_HTTPS_CA_FILE_PATH: process.env.npm_config_cafile,
     ...process.env,
     YARN_NPM_REGISTRY_SERVER: registry.output.trim(),
     YARN_GLOBAL_FOLDER: join(directory, 'yarn-cache'),
