@@ -1,4 +1,4 @@
-import { entriesOf, workspacePackages } from '../manifest.ts';
+import { entriesOf, publicPackages, workspacePackages } from '../manifest.ts';
 import type { ReadmeExample } from './readmes.ts';
 import type { SourceFile } from '../source-file.ts';
 
@@ -36,5 +36,7 @@ export function exampleSettings(files: readonly SourceFile[]): object {
       paths,
     },
     include: ['*.ts'],
+    // The compiler then reads the declarations, as it does for users, and does not check the sources a second time.
+    references: publicPackages(files).map(({ folder }) => ({ path: `../../${folder}` })),
   };
 }
