@@ -11,10 +11,14 @@ import { repositoryFiles, root } from '../src/repository-files.ts';
 
 // Flags and invariants are taken from the built programs, so this test needs a current build.
 
+const helps = new Map<string, string>();
+
 function helpOf(command: string): string {
   const [program = '', ...words] = command.split(' ');
   const path = join(root, 'apps', program.replace('quorate-', ''), 'bin', `${program}.mjs`);
-  return execFileSync(process.execPath, [path, ...words, '--help'], { encoding: 'utf8' });
+  const help = helps.get(command) ?? execFileSync(process.execPath, [path, ...words, '--help'], { encoding: 'utf8' });
+  helps.set(command, help);
+  return help;
 }
 
 const importBuilt = (path: string): Promise<unknown> => import(pathToFileURL(join(root, path)).href);
