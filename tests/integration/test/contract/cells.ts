@@ -1,5 +1,6 @@
 import { createCluster, tableEngine, type LaunchOptions } from '@quorate/processes';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { inBundledCopy } from '../../../support/bundled-copy.ts';
 import { storyProtocols } from '../../../support/story-protocols.ts';
 import type { Entry, Exemption, Subject } from './subject.ts';
 import { embeddedMember, embeddedNode } from './subjects/embedded.ts';
@@ -37,7 +38,10 @@ export function row<Part extends object>(
 
 /** Plans a cluster that lasts as long as the test, by default of one member. */
 export async function planned({ subject, protocol }: Cell, options: LaunchOptions = {}) {
-  const cluster = await createCluster(subject.launch, { size: 1, protocol, ...options });
+  const { launch } = subject;
+  // The build has bundled the commands already.
+  const program = launch.program.includes('/bin/quorate-') ? launch.program : inBundledCopy(launch.program);
+  const cluster = await createCluster({ ...launch, program }, { size: 1, protocol, ...options });
   onTestFinished(() => cluster.close());
   return { cluster, first: cluster.members[0] ?? expect.unreachable() };
 }
