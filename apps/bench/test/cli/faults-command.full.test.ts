@@ -5,6 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { benchProgram } from '../../src/cli/bench-program.ts';
 import type { FaultStudy } from '../../src/report/result/fault-study.ts';
 import type { StudyResult } from '../../src/report/result/study-result.ts';
+import { useBundledChildren } from '../fixtures/bundled-children.ts';
 import { configPath } from '../fixtures/run-config.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-bench-test-'));
@@ -26,6 +27,7 @@ async function bench(...argv: readonly string[]) {
 }
 
 test('runs the sound systems of a config, names the others, and renders the saved result again', async () => {
+  useBundledChildren();
   const json = join(directory, 'faults.json');
   const flags = '--faults leader-killed --seeds 7 --members 3 --election-timeout 800'.split(' ');
   const { code, stdout } = await bench('faults', '--config', configPath('virtual-time'), ...flags, '--json', json);

@@ -4,10 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, it } from 'vitest';
+import { inBundledCopy } from '../../../../tests/support/bundled-copy.ts';
 import type { BenchResult, SimulatedSystems } from '../../src/index.ts';
 import { configPath } from '../fixtures/run-config.ts';
 
-const program = fileURLToPath(new URL('../../bin/quorate-bench.mjs', import.meta.url));
+const program = inBundledCopy(fileURLToPath(new URL('../../bin/quorate-bench.mjs', import.meta.url)));
 const directory = mkdtempSync(join(tmpdir(), 'quorate-bench-test-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { inBundledCopy } from '../../../../tests/support/bundled-copy.ts';
 import { connectEtcd } from '../../src/systems/processes/etcd-connection.ts';
 import type { EtcdConnection } from '../../src/systems/processes/etcd-connection.ts';
 import { freePorts } from '../../src/systems/processes/free-ports.ts';
@@ -16,7 +17,7 @@ const waiting = { timeout: 90_000, interval: 100 };
 
 test('advise chooses among the systems of a config, and its commands start a store with the advised leader', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [
-    pathOf('../../bin/quorate-bench.mjs'),
+    inBundledCopy(pathOf('../../bin/quorate-bench.mjs')),
     'advise',
     pathOf('../fixtures/five-sites.csv'),
     `--config=${configPath('advise')}`,

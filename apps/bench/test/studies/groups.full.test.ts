@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { runGroups } from '../../src/studies/groups/run-groups.ts';
 import { quietRun } from '../fixtures/bench-run.ts';
+import { useBundledChildren } from '../fixtures/bundled-children.ts';
 
 let directory = '';
 beforeEach(() => (directory = mkdtempSync(join(tmpdir(), 'quorate-bench-test-'))));
@@ -12,6 +13,7 @@ afterEach(() => rmSync(directory, { recursive: true }));
 const plan = { groups: 6, busyGroups: 2, virtualGroups: 4, rounds: 1, sliceMs: 50, settleMs: 0, inFlight: 4, commandBytes: 16 };
 
 it('measures nodes against plain members, kills a node, and leaves no files', async () => {
+  useBundledChildren();
   const run = quietRun(directory);
   await runGroups(run, { protocols: ['zab'], parts: ['processes'], plan });
   expect([run.notMeasured, readdirSync(directory)]).toEqual([[], []]);

@@ -1,10 +1,12 @@
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { inBundledCopy } from '../../../support/bundled-copy.ts';
 import { pathOf } from '../deploy/deploy-files.ts';
 import { lacksNamespaces } from '../remote-load/hosts.ts';
 import { patiently, sshHosts } from './ssh-hosts.ts';
 
 const lacksSshd = process.env['CI'] !== 'true' && !existsSync('/usr/sbin/sshd');
+const builtPath = (path: string) => inBundledCopy(pathOf(path));
 const ending = (code: number, pattern: RegExp) => ({ code, output: expect.stringMatching(pattern) as string });
 
 describe.skipIf(lacksNamespaces || lacksSshd /* needs unshare, ip and OpenSSH */)('compare --hosts', { timeout: 240_000 }, () => {
@@ -26,13 +28,13 @@ describe.skipIf(lacksNamespaces || lacksSshd /* needs unshare, ip and OpenSSH */
     const odd = `-a b'c"$(touch made);`;
     const there = (name: string): string => file(`home/${odd}/${name}`);
     mkdirSync(there('data'), { recursive: true });
-    symlinkSync(pathOf('apps/bench'), there('bench'));
+    symlinkSync(builtPath('apps/bench'), there('bench'));
     writeFileSync(
       file('clock.cjs'),
       `Object.defineProperty(performance, 'timeOrigin', { value: performance.timeOrigin + 3.6e6 });`,
     );
     writeFileSync(there('node'), `#!/bin/sh\nNODE_OPTIONS='-r ${file('clock.cjs')}' exec node "$@"`, { mode: 0o700 });
-    const config = `import { zab } from '${pathOf('packages/zab/dist/index.js')}';
+    const config = `import { zab } from '${builtPath('packages/zab/dist/index.js')}';
       if (process.cwd().endsWith('/home') && !import.meta.url.endsWith('copy.mjs')) throw new Error('not the copy');
       export default {
         systems: { mine: { core: ({ timers }) => zab(timers), transport: 'zeromq' } },
@@ -78,8 +80,9 @@ describe.skipIf(lacksNamespaces || lacksSshd /* needs unshare, ip and OpenSSH */
   test('names an unfit host before it measures', async () => {
     const { compare, file, leftovers } = await sshHosts('loopback');
     writeFileSync(file('old-node'), '#!/bin/sh\necho v20.9.0', { mode: 0o700 });
-    for (const part of ['dist', 'package.json']) cpSync(pathOf(`apps/bench/${part}`), file(`other/${part}`), { recursive: true });
-    symlinkSync(pathOf('apps/bench/node_modules'), file('other/node_modules'));
+    for (const part of ['dist', 'package.json'])
+      cpSync(builtPath(`apps/bench/${part}`), file(`other/${part}`), { recursive: true });
+    symlinkSync(builtPath('apps/bench/node_modules'), file('other/node_modules'));
     appendFileSync(file('other/dist/systems/no-failover.js'), '\n;');
     writeFileSync(file('bench.mjs'), 'export default { systems: { raft: {} } };');
     for (const [entry, pattern] of [

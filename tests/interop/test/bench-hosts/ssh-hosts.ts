@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import type { BenchResult } from '@quorate/bench';
 import { openHosts } from '@quorate/processes';
 import { expect, onTestFinished } from 'vitest';
+import { inBundledCopy } from '../../../support/bundled-copy.ts';
 import { pathOf, scratch } from '../deploy/deploy-files.ts';
 import { start } from '../remote-load/hosts.ts';
 
@@ -48,7 +49,7 @@ export async function sshHosts(where: 'namespaces' | 'loopback') {
       writeFileSync(file('hosts'), typeof hosts === 'string' ? hosts : JSON.stringify(hosts));
       const all: typeof flags = { ...briefly, ...flags, hosts: 'hosts', json: 'result.json', markdown: 'report.md' };
       const words = Object.entries(all).flatMap(([name, value]) => (value === undefined ? [] : [`--${name}=${value}`]));
-      return on(4, process.execPath, pathOf('apps/bench/bin/quorate-bench.mjs'), 'compare', ...words);
+      return on(4, process.execPath, inBundledCopy(pathOf('apps/bench/bin/quorate-bench.mjs')), 'compare', ...words);
     },
     result: () => JSON.parse(readFileSync(file('result.json'), 'utf8')) as BenchResult,
     processes: () => processesOf(folder),
