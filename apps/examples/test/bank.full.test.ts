@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { createAuthority } from '@quorate/processes';
 import { test } from 'vitest';
+import { inBundledCopy } from '../../../tests/support/bundled-copy.ts';
 import { storyProtocols } from '../../../tests/support/story-protocols.ts';
 import { freeRange, run } from './running.ts';
 
@@ -15,7 +16,7 @@ interface Audit {
   readonly total: number;
 }
 
-const program = fileURLToPath(new URL('../bank/start', import.meta.url));
+const program = inBundledCopy(fileURLToPath(new URL('../bank/start', import.meta.url)));
 const requests = readFileSync(`${program}.mjs`, 'utf8').match(/(?<=^\/\/ {3})curl .+/gmu) ?? [];
 const names = ['n1', 'n2', 'n3'];
 const patience = { timeout: 60_000, interval: 100 };

@@ -5,6 +5,7 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { inBundledCopy } from '../../../tests/support/bundled-copy.ts';
 
 /** A running command from the documentation, in a directory of its own. */
 export interface Running {
@@ -21,8 +22,9 @@ const examples = fileURLToPath(new URL('..', import.meta.url));
 
 /** A copy of the examples with other ports, because another run may use the usual ones. */
 export async function copyOfExamples(): Promise<string> {
-  mkdirSync(join(examples, '.cache'), { recursive: true });
-  const folder = mkdtempSync(join(examples, '.cache', 'run-'));
+  const parent = inBundledCopy(join(examples, '.cache'));
+  mkdirSync(parent, { recursive: true });
+  const folder = mkdtempSync(join(parent, 'run-'));
   const port = await freeRange([1, 2, 3, 11, 12, 13, 21, 22, 23]);
   for (const file of readdirSync(examples).filter((name) => name.endsWith('.mjs'))) {
     const text = readFileSync(join(examples, file), 'utf8');

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
+import { inBundledCopy } from '../../../tests/support/bundled-copy.ts';
 import { storyProtocols } from '../../../tests/support/story-protocols.ts';
 import { freeRange, run } from './running.ts';
 
@@ -18,7 +19,7 @@ interface Listed {
 const root = new URL('../../../', import.meta.url);
 const guide = readFileSync(new URL('docs/guides/groups.md', root), 'utf8');
 const [start = '', requests = ''] = [...guide.matchAll(/```sh\n(.+?)```/gsu)].map(([, block]) => block);
-const program = fileURLToPath(new URL(/^node (\S+)\.mjs\n$/u.exec(start)?.[1] ?? '', root));
+const program = inBundledCopy(fileURLToPath(new URL(/^node (\S+)\.mjs\n$/u.exec(start)?.[1] ?? '', root)));
 const names = ['eu-1', 'eu-2', 'us-1', 'us-2', 'ap-1', 'ap-2'];
 const tenants = Array.from({ length: 12 }, (_, i) => `tenant-${i}`);
 const patience = { timeout: 60_000, interval: 200 };
