@@ -19,7 +19,7 @@ import type { Snapshots } from './snapshots/snapshots.ts';
 interface DriverParts<M> {
   readonly member: Member<M>;
   readonly writer: Uses<JournalWriter<M>, 'durable' | 'append' | 'restart' | 'configCommitted'>;
-  readonly links: Uses<Links<M>, 'outbox' | 'watch' | 'linkOf' | 'endLater' | 'sendCore' | 'release' | 'sendCoreLater' | 'flush'>;
+  readonly links: Uses<Links<M>, 'outbox' | 'watch' | 'linkOf' | 'endLater' | 'sendCore' | 'sendCoreLater' | 'flush'>;
   readonly apply: Uses<Apply<M>, 'clusterMs' | 'commit' | 'release'>;
   readonly clock: ClusterClock;
   readonly proposals: Uses<
@@ -95,7 +95,7 @@ export class CoreDriver<M> {
     if (durable === this.reportedDurable) return;
     const { member, links, apply, snapshots } = this.parts;
     this.reportedDurable = durable;
-    links.release(durable);
+    links.outbox.release(durable);
     apply.release(durable);
     snapshots.release(durable);
     member.step({ type: 'persisted', write: durable });

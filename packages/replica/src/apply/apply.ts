@@ -1,6 +1,6 @@
-import { failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
+import { ConsensusError, failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
 import type { EntryBatch, Failure, Index, Stamp, WriteNumber } from '@quorate/interface';
-import type { AppliedCommand, CommandIdTable } from './command-id-table.ts';
+import type { CommandIdTable } from './command-id-table.ts';
 import { EntryCursor } from './entry-cursor.ts';
 import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
 import { EnvelopeReader } from './envelope.ts';
@@ -12,8 +12,10 @@ import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
 import type { EventListener } from '../replica.ts';
+import { type Repeat, replyToRepeat } from './repeated-commands.ts';
 import { ReplyCollector } from './reply-collector.ts';
-import type { SessionCheck, SessionTable } from './session-table.ts';
+import { encodeSessionId } from './session-id.ts';
+import type { SessionTable } from './session-table.ts';
 import type { Waiters } from '../commands/waiters.ts';
 import { baseAfter, entriesBetween, sealedEra } from '../eras/era.ts';
 import type { Era } from '../eras/era.ts';
@@ -341,7 +343,7 @@ export class Apply<M> {
       default:
         member.counters.duplicates += 1;
         if (sequence === 0) return;
-        return verdict === 'id-used' ? this.answerUsedId(sequence) : this.answerInSession(verdict, sequence);
+        return this.answerRepeat(verdict, sequence);
     }
   }
 
@@ -349,32 +351,10 @@ export class Apply<M> {
     return `activates version ${this.interpreter.reader.number} of the state machine ${this.member.options.stateMachine.name}`;
   }
 
-  private answerInSession(check: Exclude<SessionCheck, 'fresh'>, sequence: number): void {
-    const { session, sessionSequence } = this.interpreter.reader;
-    if (check === 'duplicate') {
-      this.answer(sequence, this.sessions.result(session, sessionSequence) ?? noReply);
-    } else if (check === 'ahead') {
-      const text = `session ${session} is missing commands before number ${sessionSequence}. Send the missing commands again.`;
-      // This attempt is never applied, but an earlier attempt that is still in flight may be applied after the missing commands.
-      const outcome = this.waiters.isUnknown(sequence) ? 'unknown' : 'not-applied';
-      this.waiters.answer(sequence, this.member.error('E_OUT_OF_SEQUENCE', text, outcome), undefined);
-    } else {
-      // An earlier attempt may have been applied before the session or the stored reply was evicted, so the outcome is unknown.
-      const text = `session ${session} has expired or no longer stores the reply to command ${sessionSequence}. Open a new session.`;
-      this.waiters.answer(sequence, this.member.error('E_SESSION_EXPIRED', text, 'unknown'), undefined);
-    }
-  }
-
-  private answerUsedId(sequence: number): void {
-    const { member } = this;
-    const { text, checksum } = this.interpreter.reader.id();
-    const first = this.commandIds.find(text, this.clusterMs) as AppliedCommand;
-    const what = `the id ${JSON.stringify(text)}`;
-    if (first.checksum !== checksum)
-      member.log('warn', `a command was not applied, because a different one has used ${what}. Give each command its own id.`);
-    if (first.reply !== undefined) return this.answer(sequence, first.reply.slice());
-    const dropped = `the command with ${what} took effect earlier, but its reply is no longer stored. Read the state instead.`;
-    this.waiters.answer(sequence, member.error('E_SESSION_EXPIRED', dropped, 'unknown'), undefined);
+  private answerRepeat(verdict: Repeat, sequence: number): void {
+    const reply = replyToRepeat(this.member, this.interpreter, verdict, this.waiters.isUnknown(sequence));
+    if (reply instanceof ConsensusError) this.waiters.answer(sequence, reply, undefined);
+    else this.answer(sequence, reply);
   }
 
   private run(sequence: number): void {
@@ -467,16 +447,4 @@ export class Apply<M> {
   private failed(code: string, what: string): Failure {
     return failure(code, `entry ${this.applied + 1} ${what}`, 70);
   }
-}
-
-/** Encodes a session id as the reply to an `openSession` command. */
-export function encodeSessionId(id: number): Uint8Array {
-  const bytes = new Uint8Array(8);
-  new DataView(bytes.buffer).setFloat64(0, id, true);
-  return bytes;
-}
-
-/** Decodes the session id from the reply to an `openSession` command. */
-export function decodeSessionId(bytes: Uint8Array): number {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getFloat64(0, true);
 }

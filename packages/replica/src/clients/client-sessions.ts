@@ -1,7 +1,7 @@
 import { ConsensusError, encodeText } from '@quorate/interface';
 import type { AppliedState } from '../apply/applied-state.ts';
-import { decodeSessionId } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
+import { decodeSessionId } from '../apply/session-id.ts';
 import type { Uses } from '../components.ts';
 import { refusedSession } from './guarded-link.ts';
 import type { GuardedLink } from './guarded-link.ts';

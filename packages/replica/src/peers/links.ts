@@ -1,5 +1,5 @@
 import { encodeConfig, frameHead, frameTypes, parseFrame } from '@quorate/interface';
-import type { Lane, LinkId, MemberId, RuntimeMessage, Send, TransportHandlers, WriteNumber } from '@quorate/interface';
+import type { Lane, LinkId, MemberId, RuntimeMessage, Send, TransportHandlers } from '@quorate/interface';
 import type { PeerFeatures } from '../features/features.ts';
 import type { PeerAdmission } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';
@@ -12,6 +12,7 @@ import { LinkCauses } from './link-causes.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
 import { IncarnationGossip } from '../incarnations/incarnation-gossip.ts';
 import type { Member } from '../member.ts';
+import { messageKind } from './message-kind.ts';
 import { Outbox } from './outbox.ts';
 import type { LinkStatus, LinkProblem } from '../replica-status.ts';
 import { isAnsweredBySuccessor } from '../membership/same-address.ts';
@@ -337,7 +338,7 @@ export class Links<M> {
       receivers += 1;
       this.outbox.send(link, send.lane, send.gate, chunks);
     }
-    const kind = kindOf(send.message);
+    const kind = messageKind(send.message);
     this.sentByKind.set(kind, (this.sentByKind.get(kind) ?? 0) + receivers);
   }
 
@@ -372,10 +373,6 @@ export class Links<M> {
     for (let i = 0; i < chunks.length; i++) counters.memberBytesOut += (chunks[i] as Uint8Array).length;
     // The result is ignored: if the link has closed, its `linkDown` will follow.
     this.member.options.transport.send(link, lane, chunks);
-  }
-
-  release(durable: WriteNumber): void {
-    this.outbox.release(durable);
   }
 
   /** Begins dialling the peers. Called once the transport has started. */
@@ -433,12 +430,4 @@ export class Links<M> {
         gatedBytes: this.outbox.gatedBytes(link),
       }));
   }
-}
-
-/**
- * Returns the label under which a message is counted. The built-in cores have a field `kind`; messages without one share a label.
- */
-function kindOf(message: unknown): string {
-  const kind = typeof message === 'object' && message !== null && 'kind' in message ? message.kind : undefined;
-  return typeof kind === 'string' ? kind : 'message';
 }

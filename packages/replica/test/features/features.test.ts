@@ -67,7 +67,7 @@ test.each([
 test('without a record, the data of older releases counts, and a member that has never run is not waited for', () => {
   const { features, member } = scene();
   member.identity.peerDisks.set(2, 'ab00001d01.v2').delete(3);
-  Object.assign(member.roster.config.members[2], { diskId: '' });
+  Object.assign(member.roster.config.members[2]!, { diskId: '' });
   expect([features.behind('commandIds'), features.behind('repairs'), features.behind('membership')]).toEqual([[], [2], [2]]);
   Object.assign(member, { history: 'aa' });
   expect([features.behind('repairs'), features.behind('history')]).toEqual([[], []]);

@@ -28,6 +28,22 @@ interface Scenario {
   up: () => readonly MemberId[];
 }
 
+const storage = {
+  readLives: (done: (lists: unknown) => void) => done([]),
+  writeLives: (_lists: unknown, done: () => void) => done(),
+  journal: { sequence: 0, met: [] },
+};
+const members = [1, 2, 3].map((id) => ({ id, name: `n${id}`, peerUrls: [], diskId: '' }));
+const admission = {
+  config: { members },
+  hello: () => new Uint8Array(0),
+  keepsLives: () => true,
+  forgetRemoved: () => {},
+  linked: () => undefined,
+  remember: () => true,
+  isMember: () => true,
+} as unknown as PeerAdmission<never>;
+
 /** Creates member 1 of three, with its real links; the tests send messages in the names of the others. */
 function setUp(): Scenario {
   let nowMs = 0;
@@ -40,12 +56,6 @@ function setUp(): Scenario {
     closeLink: (link: LinkId) => closed.push(link),
     queuedBytes: () => 0,
   };
-  const storage = {
-    readLives: (done: (lists: unknown) => void) => done([]),
-    writeLives: (_lists: unknown, done: () => void) => done(),
-    journal: { sequence: 0, met: [] },
-  };
-  const members = [1, 2, 3].map((id) => ({ id, name: `n${id}`, peerUrls: [], diskId: '' }));
   const member = {
     options: {
       self: 1,
@@ -67,15 +77,6 @@ function setUp(): Scenario {
     emit: () => undefined,
     step: () => undefined,
   } as unknown as Member<never>;
-  const admission = {
-    config: { members },
-    hello: () => new Uint8Array(0),
-    keepsLives: () => true,
-    forgetRemoved: () => {},
-    linked: () => undefined,
-    remember: () => true,
-    isMember: () => true,
-  } as unknown as PeerAdmission<never>;
   const tracker = new IncarnationTracker(member, {
     worked: () => links.handshakes.worked(),
     superseded: (peer) => links.endSuperseded(peer),

@@ -1,7 +1,6 @@
 import { crc32, noEpoch } from '@quorate/interface';
 import type { RuntimeMessage, SnapshotMeta } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
-import type { Links } from '../../src/peers/links.ts';
 import type { Member } from '../../src/member.ts';
 import { SnapshotPull } from '../../src/snapshots/snapshot-pull.ts';
 
@@ -47,7 +46,7 @@ class Scenario {
       },
     };
     const snapshots = { received() {} };
-    this.pull = new SnapshotPull(member as unknown as Member<object>, links as unknown as Links<object>, snapshots);
+    this.pull = new SnapshotPull(member as unknown as Member<object>, links, snapshots);
   }
 
   lose(peer: number): void {

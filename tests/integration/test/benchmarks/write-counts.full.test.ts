@@ -96,7 +96,7 @@ describe.each(protocols)('%s', (_, core) => {
     expectCounts({ buffers: buffers / rounds, drains: drains / rounds }, { buffers: 49, drains: 13 });
     const components = await visitedComponents(work, rounds);
     // V8 may miss the calls of a function that it has just optimized, so the count has no exact lower bound.
-    expect(components.length, components.join(' ')).toBeLessThanOrEqual(49);
+    expect(components.length, components.join(' ')).toBeLessThanOrEqual(53);
     expect(components).toContain('turn.ts');
   });
 

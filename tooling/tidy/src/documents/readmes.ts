@@ -3,7 +3,7 @@ import { type Finding, lineAt, type SourceFile } from '../source-file.ts';
 
 const headings = ['Install', 'Example', 'Options', 'Errors'];
 /** Further chapters that a README may have, for what the package promises to programs that use it directly. */
-const optionalHeadings = new Set(['Guarantees', 'Contracts']);
+const optionalHeadings = new Set(['Components', 'Guarantees', 'Contracts']);
 
 /** A checked example in a README. */
 export interface ReadmeExample {
