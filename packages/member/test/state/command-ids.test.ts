@@ -149,3 +149,14 @@ test('the release of a member that is down is remembered across restarts, also b
   expect([waitsFor('a'), waitsFor('b')]).toEqual([undefined, undefined]);
   expect(await executeAt(cluster, 'a', 'x')).toBe(1);
 });
+
+test('a member that is remembered as older can be excused from a change of protocol', async () => {
+  const cluster = new Cluster({ protocols: protocols.slice(1).map(([, core]) => core()) });
+  await openOlder(cluster, 'c');
+  for (const name of ['a', 'b']) await cluster.open(name);
+  for (const name of ['a', 'b', 'c']) await cluster.world.run(cluster.get(name).ready());
+  await expect(cluster.world.run(cluster.get('a').changeProtocol('zab'))).rejects.toThrow(/older release.* c\./u);
+  for (const name of ['c', 'a']) await cluster.world.run(cluster.get(name).close());
+  await cluster.world.run((await cluster.open('a')).changeProtocol('zab', { without: ['c'] }));
+  expect(cluster.get('a').status().protocol).toBe('zab');
+});

@@ -1,4 +1,4 @@
-import { at, ConsensusError, payloadBytes } from '@quorate/interface';
+import { at, ConsensusError, invariant, payloadBytes } from '@quorate/interface';
 import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareFailed } from '@quorate/interface';
 import { splitCode, textOf } from '@quorate/interface/internal';
 import type { Ending, Uses } from '../components.ts';
@@ -291,7 +291,8 @@ export class Proposals<M> {
     const origin = { origin: member.options.self, incarnation: member.identity?.incarnation ?? 0, sequence };
     writeEnvelope(new DataView(bytes.buffer), 0, { kind, ...origin, position: undefined, number });
     const stamp = { clusterMs: clock.read(apply.clusterMs, member.now()), wallMs: member.options.host.wallMs() };
-    this.addStamped(bytes, 0, bytes.length, stamp);
+    const refusal = this.addStamped(bytes, 0, bytes.length, stamp);
+    invariant(refusal === undefined, 'the replica proposes only entries that every member can read');
     this.proposeRun({ own: undefined, link: 0, token: 0, onRejected });
   }
 

@@ -53,9 +53,10 @@ export class Features<M> {
     for (const record of hello.features?.known ?? [])
       if (record.member !== options.self && roster.info(record.member) !== undefined) this.learn(record);
     const { incarnation = 0, features: before } = this.recordOf(hello.member) ?? {};
+    // Others may have recorded different features for a run between the recorded one and this one.
+    if (features === before && hello.incarnation <= incarnation + 1) return;
     // A data directory that was put back has fewer starts than the record, which must be superseded all the same.
-    if (features !== before)
-      this.learn({ member: hello.member, incarnation: Math.max(hello.incarnation, incarnation + 1), features });
+    this.learn({ member: hello.member, incarnation: Math.max(hello.incarnation, incarnation + 1), features });
   }
 
   forgetRemoved(): void {
@@ -71,11 +72,9 @@ export class Features<M> {
     return hello?.kind === 'hello' ? runtimeCodec.encode({ ...hello, features: { own: this.own, known: this.known } }) : bytes;
   }
 
-  /** Returns the records if the storage has other features for any peer. The caller must store them. */
+  /** Returns the records if the storage lacks any of them. The caller must store them. */
   takeUnstored(): readonly MemberFeatures[] | undefined {
-    const isStored = ({ member, features }: MemberFeatures): boolean =>
-      this.stored.some((record) => record.member === member && record.features === features);
-    return this.known.every(isStored) ? undefined : (this.stored = this.known);
+    return this.known.every((record) => this.stored.includes(record)) ? undefined : (this.stored = this.known);
   }
 
   /** True if the peer has announced the feature to this process, so that it may be sent the feature's messages. */
@@ -108,7 +107,7 @@ export class Features<M> {
     const id = peer ?? this.behind(feature)[0];
     if (id === undefined) return undefined;
     const why =
-      peer !== undefined || this.announced.has(id)
+      peer !== undefined || this.supportOf(id, feature) === 'lacking'
         ? 'runs an older release. Upgrade it'
         : 'has not connected since this member started. Start it with this release, or remove it';
     return `${featureTable[feature].ofAll} must be supported by every member, and ${memberName(this.parts.member.roster.config, id)} ${why}.`;

@@ -81,6 +81,16 @@ test('records are stored only when they change, also after a data directory was 
   expect([features.takeUnstored(), features.takeUnstored()]).toEqual([[ofThird(8, preview4)], undefined]);
 });
 
+test('a rollback that this member has missed does not outrank the upgrade after it', () => {
+  const before = scene([ofThird(1, current)]).features;
+  before.met({ ...hello(3, current), incarnation: 2 });
+  expect(before.takeUnstored()).toBeUndefined();
+  before.met({ ...hello(3, current), incarnation: 3 });
+  const { features } = scene([...(before.takeUnstored() ?? [])]);
+  features.met(hello(2, current, [ofThird(2, preview4)]));
+  expect(features.supportOf(3, 'commandIds')).toBe('supported');
+});
+
 test('a hello passes on the records of the current peers only', () => {
   const { features, member } = scene([{ ...ofThird(1, current), member: 8 }]);
   features.met(hello(7, current));
