@@ -113,9 +113,11 @@ export class ChangeLeader<M> {
     const late = step.voters.find((id) => !config.voters.includes(id) && !hasCaughtUp(id));
     if (late !== undefined)
       return { code: 'E_NOT_CAUGHT_UP', text: `${memberName(config, late)} has not caught up. Start it, and try again.` };
+    // A voter whose engine hangs still votes. It must not hold up a step that risks no quorum, such as the first one of a repair.
+    const keepsVoters = step.voters.length === config.voters.length && step.voters.every((id) => config.voters.includes(id));
     for (const [voters, isThere] of [
       [config.voters, isAlive],
-      [step.voters, hasCaughtUp],
+      [step.voters, keepsVoters ? isAlive : hasCaughtUp],
     ] as const) {
       const absent = voters.filter((id) => !isThere(id)).map((id) => memberName(config, id));
       if (!hasQuorum(member.protocols.core, voters, isThere, member.options.self))
