@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { ExportCursor } from '../../src/checkpoints/export-cursor.ts';
 import type { CapturedState } from '../../src/index.ts';
 import { snapshotResidue } from '../../src/snapshots/snapshot-format.ts';
+import type { MemberRuntime } from '../../src/member-runtime.ts';
 import { kinds } from '../fixtures/cluster.ts';
 import { durableCluster } from '../fixtures/durable-cluster.ts';
 
@@ -68,9 +69,13 @@ describe.each(kinds)('exports over %s', (_name, kind) => {
     cluster.restart(follower.id);
     cluster.world.until(() => follower.machine.restores > 0, 'the download');
     const { index } = follower.replica.status().snapshot;
+    cluster.world.pass(2000);
     write(20);
-    cluster.world.pass(20_000);
+    cluster.world.pass(18_001);
     expect(leader.replica.status().snapshot.index).toBe(index);
+    // An idle group of a node has no heartbeats, so only this deadline gives it the turn for the mark.
+    const { member, snapshots } = (leader.replica as MemberRuntime<unknown>).parts;
+    expect(snapshots.nextDeadlineMs(member.now()) - member.now()).toBeLessThan(10_000);
     cluster.world.pass(11_000);
     expect(leader.replica.status().snapshot.index).toBeGreaterThan(index);
   });

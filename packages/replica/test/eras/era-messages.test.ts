@@ -50,3 +50,19 @@ test('a member reports a malformed message, so that its link is closed', () => {
   const eras = new Eras(parts as EraParts<unknown>);
   expect([0, -1].map((yours) => eras.take(2, encodeJson({ do: 'announce', yours })))).toEqual([true, false]);
 });
+
+test.each([
+  ['starting', 0],
+  ['running', 1],
+])('a member that is %s and has replayed a seal begins %i conversions', (state, expected) => {
+  let begun = 0;
+  const member = {
+    state,
+    core: {},
+    now: () => 0,
+    protocols: { eraNumber: 0, require: () => begun++ },
+    options: { graceMs: 1000 },
+  };
+  new Eras({ member, apply: { seal: eraAfter(7) }, links: { peers: () => [] } } as never).proceed(0);
+  expect(begun).toBe(expected);
+});
