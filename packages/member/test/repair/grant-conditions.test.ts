@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RepairGrants } from '../../src/repair/repair-grants.ts';
-import { resolveRepairOptions } from '../../src/repair/repair-options.ts';
+import { resolveRepairOptions, selfRepairRule } from '../../src/repair/repair-options.ts';
 
 const info = (id: number, name = `n${id}`, more = {}) => ({
   id,
@@ -20,9 +20,9 @@ const replacing = {
   ],
 };
 
-function grantsOfN1(report = (_text: string): unknown => undefined) {
+function grantsOfN1(report = (_text: string): unknown => undefined, minIntervalMs = 0) {
   const host = { monotonicMs: () => 0, wallMs: () => 0 };
-  return new RepairGrants({ self: 'n1', options: resolveRepairOptions({ minIntervalMs: 0 }), host, report, check: undefined });
+  return new RepairGrants({ self: 'n1', options: resolveRepairOptions({ minIntervalMs }), host, report, check: undefined });
 }
 
 /** Returns what `n1` answers a damaged member: the code of a refusal, a membership change, or that a new id is ready. */
@@ -61,6 +61,7 @@ test('a new id is reported once, however often its member asks', () => {
   const grants = grantsOfN1((text) => lines.push(text));
   for (let i = 0; i < 2; i++) decision(replacing, { name: 'n4', member: 4, grants });
   expect(lines).toEqual(['self-repair: n4 is replaced by member 6, because of E_JOURNAL_CORRUPT']);
+  expect(grants.status().granted).toBe(1);
 });
 
 test('a member that still runs is not replaced for a second process with its name', () => {
@@ -91,4 +92,16 @@ test('a refusal is reported again only when its reason changes', () => {
   grants.screen(hello, healthy, { overdueMs: 60_000 });
   for (const code of ['E_QUOTA', 'E_QUOTA', 'E_NOT_READY']) grants.refused(hello, { code, text: '' });
   expect([lines.join().match(/E_\w+/gu), grants.status().refused]).toEqual([['E_QUOTA', 'E_NOT_READY'], 3]);
+});
+
+test('a replacement that another member has granted counts against the limit too', () => {
+  const grants = grantsOfN1(undefined, 1000);
+  grants.noteMembers({ ...healthy, members: healthy.members.with(4, info(9, 'n5')) });
+  grants.noteMembers(healthy);
+  expect(decision(healthy, { grants })).toBe('E_QUOTA');
+  expect(decision(healthy, { grants, name: 'n4', member: 4 })).toHaveProperty('voters');
+});
+
+test('the timeout of a repair is a whole number from 1 on', () => {
+  expect([0, 1, 1.5].map((timeoutMs) => selfRepairRule.accepts({ timeoutMs }))).toEqual([false, true, false]);
 });

@@ -36,10 +36,10 @@ async function interrupted(code: string) {
     disk: disks['c'],
     member,
     calls,
-    open(selfRepair: object | boolean, faults: object = {}) {
+    open(selfRepair: object | boolean, faults: object = {}, more: object = {}) {
       const options = optionsOf('c', selfRepair);
       Object.assign(options.storage, faults);
-      return cluster.open('c', options);
+      return cluster.open('c', { ...options, ...more });
     },
   };
 }
@@ -86,4 +86,15 @@ test('a repair waits for room for a second copy before it touches the data', asy
   const missingRoom = (_label, done) => done(calls.push('measures') < 3 ? 1 : 0);
   await expect(open(true, { missingRoom })).rejects.toThrow('a rename has failed');
   expect(calls).toEqual(['measures', 'measures', 'measures', 'c sets its data aside']);
+});
+
+test('a member with an empty storage gets a new id before it starts', async () => {
+  const { disk, member, open } = await interrupted('');
+  Object.assign(disk, { medium: memoryMedium(), record: undefined });
+  expect((await open({ wiped: true })).status().identity.member).not.toBe(member);
+});
+
+test('a member whose options and record name no peer asks the members of its first start', async () => {
+  const { open } = await interrupted('E_JOURNAL_CORRUPT');
+  await expect(open(true, {}, { members: { c: 'memory://c' } })).rejects.toThrow('a rename has failed');
 });

@@ -1,6 +1,6 @@
 import type { ScrubEvent } from '@quorate/interface';
 import { memoryStorage } from '@quorate/storage-memory';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Cluster } from '../fixtures/cluster.ts';
 
 test("a member counts what its storage's scrub reports, and logs only damage as an error", async () => {
@@ -13,4 +13,11 @@ test("a member counts what its storage's scrub reports, and logs only damage as 
   const member = await cluster.open('a', { storage: Object.assign(memoryStorage({ host: cluster.world.host() }), { scrub }) });
   expect(member.status().counters).toMatchObject({ damageFound: 2, damageRepaired: 1, scrubPasses: 1, scrubBytes: 9 });
   expect(cluster.errors).toEqual(['found', 'found']);
+});
+
+test('an interval of 0 turns the scrub off', async () => {
+  const cluster = new Cluster({ scrubIntervalMs: 0 }, ['a']);
+  const scrub = vi.fn<() => void>();
+  await cluster.open('a', { storage: Object.assign(memoryStorage({ host: cluster.world.host() }), { scrub }) });
+  expect(scrub).not.toHaveBeenCalled();
 });

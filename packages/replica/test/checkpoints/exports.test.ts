@@ -2,6 +2,7 @@ import { crc32 } from 'node:zlib';
 import { decodeText, isFailure } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
+import { CheckpointExports } from '../../src/checkpoints/checkpoint-exports.ts';
 import { ExportCursor } from '../../src/checkpoints/export-cursor.ts';
 import type { CapturedState } from '../../src/index.ts';
 import { snapshotResidue } from '../../src/snapshots/snapshot-format.ts';
@@ -135,4 +136,19 @@ describe('an export cursor', () => {
   test.each([-70_000, -4, -1, 1])('fails if the size is off by %i', (error) => {
     expect(isFailure(readerAt(total + error)(0, 2 * total))).toBe(true);
   });
+});
+
+test('at most 64 backups wait for an export', () => {
+  const exports = new CheckpointExports({ request() {}, error: (code: string) => code }, {});
+  const answers: unknown[] = [];
+  for (let i = 1; i <= 65; i++) exports.backUp({ index: 1, deadlineMs: 1, done: (code) => answers.push([i, code]) });
+  expect(answers).toEqual([[65, 'E_OVERLOADED']]);
+});
+
+test('a request for a checkpoint that is not offered is denied once', () => {
+  const exports = new CheckpointExports({ request() {} }, {});
+  let denials = 0;
+  exports.read(2, { done: () => denials++ });
+  for (let turn = 0; turn < 2; turn++) exports.proceed({ index: 1, meta: undefined }, false);
+  expect(denials).toBe(1);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { versionedDiskId } from '../../src/versions/disk-version.ts';
 import { VersionNegotiator, type VersionParts } from '../../src/versions/version-negotiator.ts';
 
 test.each([
@@ -35,4 +36,26 @@ test.each([
   negotiator.linkUp(2);
   negotiator.linkUp(2);
   expect(lines.map((line) => line.split(' of the state machine')[0])).toEqual(expected);
+});
+
+test('a new cluster reports no wait for a member that it has never met', () => {
+  const negotiator = new VersionNegotiator({
+    member: {
+      versionInForce: 1,
+      identity: { diskId: 'a.v2', peerDisks: new Map() },
+      options: { self: 1, stateMachine: { version: 2 } },
+    },
+    admission: {
+      config: { members: [1, 2].map((id) => ({ id, name: `n${id}`, diskId: '' })) },
+      hasMet: () => false,
+      machineOf() {},
+    },
+    apply: { isBeforeFirstCommand: true },
+    links: { linkOf() {} },
+  } as unknown as VersionParts<unknown>);
+  expect(negotiator.status()).toEqual({});
+});
+
+test('a disk id gets a version above 1, and only once', () => {
+  expect([versionedDiskId('a', 1), versionedDiskId('a', 2), versionedDiskId('a.v2', 3)]).toEqual(['a', 'a.v2', 'a.v2']);
 });
