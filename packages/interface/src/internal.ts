@@ -5,5 +5,6 @@ export { splitCode, textOf } from './advice/split-code.ts';
 export { filled, translator } from './advice/translator.ts';
 export { defaultElectionTimeoutMs, scaledWaitMs } from './core/timeouts.ts';
 export { hasFixedLeader, hasQuorum, majority, quorumSize } from './core/voters-needed.ts';
-export { checkpointPrefix, isCheckpointId } from './durable/checkpoint-id.ts';
+export { checkpointPrefix, isCheckpointId, isOwnSnapshotId } from './durable/checkpoint-id.ts';
 export { invalidOptions } from './validation/options.ts';
+export { withoutPeers } from './storage/without-peers.ts';

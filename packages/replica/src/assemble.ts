@@ -26,6 +26,7 @@ import { Membership } from './membership/membership.ts';
 import { PeerAdmission } from './peers/admission.ts';
 import { Links } from './peers/links.ts';
 import { PeerMessages } from './peers/peer-messages.ts';
+import { RemovedMembers } from './peers/removed-members.ts';
 import { CatchUp } from './reads/catch-up.ts';
 import { Reads } from './reads/reads.ts';
 import type { ResolvedOptions } from './replica-options.ts';
@@ -84,7 +85,8 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const { cutLink } = membership.leadership;
   const clientServer = options.clientTransport && new NativeClientServer<M>(options.clientTransport, base, cutLink);
   const [repair, draining, journalWatch] = [new DamageRepair(base), new DrainingLink(base), new JournalWatch(base)];
-  const services = { tenures, versions, comparison, catchUp, membership, clientServer, repair, draining, ...base };
+  const removed = new RemovedMembers<M>({ catchUp, ...base });
+  const services = { removed, tenures, versions, comparison, catchUp, membership, clientServer, repair, draining, ...base };
 
   const driver = new CoreDriver<M>(services);
   const receive = (link: LinkId, frame: Uint8Array): void => turn.receive(link, frame);

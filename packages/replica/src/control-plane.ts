@@ -3,6 +3,7 @@ import type { Components, Uses } from './components.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership/membership.ts';
 import type { Links } from './peers/links.ts';
+import type { RemovedMembers } from './peers/removed-members.ts';
 import { CatchUp } from './reads/catch-up.ts';
 import { Eras } from './eras/eras.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -22,6 +23,7 @@ interface ControlParts<M> {
   readonly eras: Uses<Eras<M>, 'proceed'> | undefined;
   readonly draining: DrainingLink<M>;
   readonly catchUp: Uses<CatchUp<M>, 'proceed'>;
+  readonly removed: Uses<RemovedMembers<M>, 'proceed'>;
   readonly shutdown: Uses<Shutdown<M>, 'proceed'>;
 }
 
@@ -80,6 +82,7 @@ export class ControlPlane<M> {
     this.parts.eras?.proceed(now);
     this.parts.draining.proceed(now);
     this.parts.catchUp.proceed();
+    this.parts.removed.proceed();
   };
 
   readonly stopping: Phase = (now) => this.parts.shutdown.proceed(now);

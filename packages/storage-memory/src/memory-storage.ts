@@ -16,6 +16,7 @@ import type {
   StorageMark,
   StoredMember,
 } from '@quorate/interface';
+import { withoutPeers } from '@quorate/interface/internal';
 import { createMemoryJournal } from './memory-journal.ts';
 import type { MemorySync } from './memory-journal.ts';
 import { memoryMedium } from './memory-medium.ts';
@@ -165,6 +166,12 @@ export class MemoryStorage implements Storage {
       ...(peerFeatures && { peerFeatures }),
     };
     done();
+  }
+
+  forgetPeers(peers: readonly MemberId[], done: (failed?: Failure) => void): void {
+    const { identity, met } = this.#options.medium.content;
+    for (const peer of peers) met.delete(peer);
+    this.#amend(identity === undefined ? {} : withoutPeers(identity, peers), done);
   }
 
   rememberMachine(machine: MachineName, done: (failed?: Failure) => void): void {

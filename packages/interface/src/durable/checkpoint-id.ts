@@ -5,3 +5,8 @@ export const checkpointPrefix = 'c';
 export function isCheckpointId(id: string, author?: number): boolean {
   return /^c\d+-m/u.test(id) && (author === undefined || id.includes(`-m${author}-`));
 }
+
+/** True if the member has taken this snapshot or checkpoint of its own state, or was seeded with it, instead of downloading it. */
+export function isOwnSnapshotId(id: string, member: number): boolean {
+  return id.includes(`-m${member}-`) || id === `seed-m${member}`;
+}

@@ -1,7 +1,7 @@
 import type { Failure } from '../errors.ts';
 import type { MemberId } from '../identifiers.ts';
 import type { Journal } from './journal.ts';
-import type { SnapshotStore } from './snapshot.ts';
+import type { SnapshotMeta, SnapshotStore } from './snapshot.ts';
 import type { Storage } from './storage.ts';
 
 /**
@@ -32,6 +32,11 @@ export interface SharedStorage extends Storage {
    * `close` has completed, call this method again to reopen the replica.
    */
   storageOf(member: MemberId): ReplicaStorage;
+  /**
+   * Returns the snapshot that a replica's journal marks, without opening that journal. Without this optional method, a stale engine fails
+   * single replicas instead of the start of the node.
+   */
+  snapshotOf?(member: MemberId): SnapshotMeta | undefined;
   /**
    * Called instead of writing when anything asks for a flush: a journal's `flush` or `close`, a creation or a drop. It calls `flush` at once
    * unless it is replaced. A node replaces it, so that all replicas of a turn share one write and one sync.

@@ -57,6 +57,8 @@ export interface ExpectedIdentity {
    * anything is written.
    */
   readonly machine?: MachineName;
+  /** Asks a storage that has {@link Storage.allowWrites} to change nothing before that call. No other storage is given this field. */
+  readonly isReadOnly?: true;
 }
 
 /**
@@ -136,6 +138,17 @@ export interface Storage {
    * (`E_CLUSTER_ID`) or `member` (`E_MEMBER_ID`).
    */
   open(expected: ExpectedIdentity, done: (identity: Identity | Failure) => void): void;
+  /**
+   * Ends the inspection that `open` has begun with `isReadOnly`, and makes the changes that `open` and `Journal.open` have put off: the new
+   * incarnation, and the repairs of recovery. Until then the caller only reads. Without this optional method, a refused start makes these
+   * changes too, but still deletes no snapshot.
+   */
+  allowWrites?(done: (failure?: Failure) => void): void;
+  /**
+   * Drops removed members from `Identity.peerDisks`, `Identity.peerFeatures` and `Journal.met`. The last may list them again after a restart.
+   * Without this optional method, the records grow with each member that the cluster has ever had.
+   */
+  forgetPeers?(peers: readonly MemberId[], done: (failure?: Failure) => void): void;
   /**
    * Durably records the disk id of a peer at first contact. If `peerFeatures` is given, it replaces `Identity.peerFeatures`. A storage may drop
    * that list; after a restart, its member then relies on the others to know what a peer that is down supports.

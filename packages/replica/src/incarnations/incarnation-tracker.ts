@@ -226,6 +226,18 @@ export class IncarnationTracker<M> {
     return this.others.has(peer);
   }
 
+  /** The members of which the histories or the journal have a record. */
+  peers(): readonly MemberId[] {
+    return [...this.others.keys(), ...(this.member.options.storage.journal.met ?? []).map(({ member }) => member)];
+  }
+
+  forget(peers: readonly MemberId[]): void {
+    const { size } = this.others;
+    for (const peer of peers) this.others.delete(peer);
+    this.unwrittenPeers = this.unwrittenPeers.filter((peer) => !peers.includes(peer));
+    if (this.others.size < size) this.write(() => {});
+  }
+
   linkDown(peer: MemberId): void {
     this.linked.delete(peer);
   }
@@ -262,6 +274,8 @@ export class IncarnationTracker<M> {
       const newest = lives.at(-1);
       if (member === this.member.options.self || newest === undefined) continue;
       const mine = this.others.get(member);
+      // Peers may not have forgotten a removed member yet. They report an added member again with their next write.
+      if (mine === undefined && this.member.roster.info(member) === undefined) continue;
       if (mine !== undefined && compareHistories(historyOf(member, mine), history) !== 'behind') continue;
       this.reportMissing(history);
       isNew ||= mine?.newest.id !== newest.id;

@@ -326,12 +326,23 @@ export class PeerAdmission<M> {
     else this.incarnations.delete(peer);
   }
 
-  /** Forgets the hellos of removed members. Their disk ids are kept, as they are in the data directory. */
+  /** Forgets the hellos of removed members. Their disk ids go later, in `forgetDisks`. */
   forgetRemoved(): void {
     this.wiring.features.forgetRemoved();
     const { presences } = this.member.roster;
     for (const known of [this.machines, this.trackingPeers, this.incarnations, this.quorums.ofPeers])
       for (const id of known.keys()) if (!presences.has(id)) known.delete(id);
+  }
+
+  /** A failure does not stop the member, because the next start tries again. */
+  forgetDisks(peers: readonly MemberId[]): void {
+    const { member } = this;
+    for (const peer of peers) this.disks.delete(peer);
+    member.amendIdentity({ peerDisks: new Map(this.disks) });
+    member.options.storage.forgetPeers?.(
+      peers,
+      (problem) => problem && member.log('warn', `${problem.code}: cannot forget removed members: ${problem.text}`),
+    );
   }
 
   /** True if the member is in the latest committed configuration. */

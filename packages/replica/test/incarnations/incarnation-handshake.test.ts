@@ -70,7 +70,7 @@ function setUp(): Scenario {
     counters: newCounters(),
     protocols: { core: {}, codec: jsonCodec('core'), eraNumber: 0 },
     wakeControl() {},
-    roster: { config: { id: 1, members }, peers: () => [] },
+    roster: { config: { id: 1, members }, info: () => ({}), peers: () => [] },
     post: (task: () => void) => task(),
     now: () => nowMs,
     log: (_level: string, text: string) => logged.push(text),

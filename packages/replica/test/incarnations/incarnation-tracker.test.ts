@@ -45,7 +45,7 @@ class Directory {
     const member = {
       options: { self, storage, transport: { delivery: 'fifo' }, newLifeId: self * 100 + this.incarnation },
       identity: { incarnation: this.incarnation, peerDisks: this.peerDisks },
-      roster: { config: { id: 1, members: [] } },
+      roster: { config: { id: 1, members: [] }, info: (id: number) => (id < 9 ? {} : undefined) },
       log() {},
       post: (task: () => void) => task(),
     } as unknown as Member<never>;
@@ -175,4 +175,10 @@ test('a directory that was found stale is still stale at its next start, whoever
   expect(() => second.gossip.receive(2, said(lives(2, 201), met))).toThrow(
     expect.objectContaining({ failure: expect.objectContaining({ code: 'E_DATA_OLD' }) }),
   );
+});
+
+test('the report of a peer does not bring a removed member back', () => {
+  const { tracker } = new Directory().start();
+  tracker.learn([lives(2, 201), lives(9, 901)]);
+  expect(tracker.peers()).toEqual([2]);
 });
