@@ -33,3 +33,5 @@ export { eraGap } from './eras/era.ts';
 export { sealIn } from './eras/find-seal.ts';
 export { forceAfterCheck } from './backup/force-storage.ts';
 export type { ForceCheck } from './backup/force-storage.ts';
+export { readOnlyIdentity, takeInventory } from './incarnations/inventory.ts';
+export { decodeHead } from './checkpoints/checkpoint-head.ts';

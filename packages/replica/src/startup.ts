@@ -24,6 +24,7 @@ import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { DataOwner } from './apply/data-owner.ts';
 import { versionedDiskId } from './versions/disk-version.ts';
 import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
+import { readOnlyIdentity, takeInventory } from './incarnations/inventory.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import type { JoinRequests } from './membership/join-requests.ts';
@@ -55,9 +56,9 @@ export interface StartupParts<M> {
 }
 
 /**
- * Starts a member. It opens the storage and the journal, restores the marked snapshot, replays the entries that are known to be
- * committed, and then starts the core and the transports. Entries above the recovered commit index are applied only when the core
- * commits them.
+ * Starts a member. It opens the storage, the journal and the engine, and changes nothing unless they fit each other. It restores the marked
+ * snapshot, replays the entries that are known to be committed, and then starts the core and the transports. Entries above the recovered
+ * commit index are applied only when the core commits them.
  */
 export class Startup<M> {
   /** True once a transport may have links or an open port. */
@@ -67,6 +68,8 @@ export class Startup<M> {
   /** The last index that the journal held at the start. */
   private storedTo = 0;
   private replaying = false;
+  /** True if the store has finished snapshots that the journal does not mark. */
+  private hasUnmarked = false;
   private report: ((problem?: Failure) => void) | undefined;
 
   constructor(parts: StartupParts<M>) {
@@ -88,7 +91,7 @@ export class Startup<M> {
       newDiskId: versionedDiskId(options.newDiskId, options.stateMachine.version),
       machine: owner.own,
     };
-    options.storage.open(expected, (identity) => member.post(() => this.opened(identity)));
+    options.storage.open(readOnlyIdentity(options.storage, expected), (identity) => member.post(() => this.opened(identity)));
   }
 
   /** Closes what the start has opened: the state machine's engine, and then the storage, whose lock covers both. */
@@ -123,28 +126,25 @@ export class Startup<M> {
     member.protocols.require(era ?? identity.protocol, (protocol) => {
       member.protocols.enter(era, protocol);
       admission.begin(identity);
-      this.examine(result);
+      this.examine(identity, result);
     });
   }
 
-  private examine(result: Recovered): void {
-    const { member, owner, tracker } = this.parts;
+  private examine(identity: Identity, result: Recovered): void {
+    const { member, owner } = this.parts;
     this.recovered = result;
     this.parts.writer.begin(result, member.protocols.era);
     this.storedTo = Math.max(result.commit, result.runs.at(-1)?.to ?? 0);
-    const list = (): void => member.options.storage.snapshots.list((metas) => member.post(() => this.listed(result, metas)));
-    owner.examine(result, () => tracker.begin(result.commit, list));
+    const opened = { storage: member.options.storage, identity, recovered: result };
+    const post = (step: () => void): void => member.post(step);
+    owner.examine(result, () => takeInventory(opened, post, (metas) => this.listed(result, metas)));
   }
 
   private listed(recovered: Recovered, metas: readonly SnapshotMeta[] | Failure): void {
-    const { member, snapshots } = this.parts;
+    const { snapshots } = this.parts;
     if (isFailure(metas)) throw new MemberStop(metas);
     const marked = recovered.snapshot;
-    // Delete finished snapshots that the journal does not mark. If there are none, delete nothing, so that an unfinished download
-    // can resume.
-    if (metas.some(({ id }) => id !== marked?.id)) {
-      member.options.storage.snapshots.removeAllBut(marked === undefined ? [] : [marked.id]);
-    }
+    this.hasUnmarked = metas.some(({ id }) => id !== marked?.id);
     snapshots.begin(marked);
     const hasFile = metas.some(({ id }) => id === marked?.id);
     if (snapshots.checkpoints === undefined) this.restore(marked, hasFile);
@@ -159,23 +159,36 @@ export class Startup<M> {
       const head = engineStart(found, { ...log, sequence: storage.journal.sequence });
       if (isFailure(head)) throw new MemberStop(head);
       if (head === undefined) return this.restore(recovered.snapshot, hasFile);
-      this.recovered = committedUpTo(recovered, head.index);
-      checkpoints.adopt(head);
-      return this.replay();
+      return this.accept(() => {
+        this.recovered = committedUpTo(recovered, head.index);
+        checkpoints.adopt(head);
+        this.replay();
+      });
     });
   }
 
   private restore(marked: SnapshotMeta | undefined, hasFile: boolean): void {
     const { member, snapshots, apply } = this.parts;
-    if (marked === undefined) {
-      this.replay();
-      return;
-    }
+    if (marked === undefined) return this.accept(() => this.replay());
     if (!hasFile) return this.explain(marked);
-    new SnapshotRestore(member, marked, { origin: 'stored', checkpoints: snapshots.checkpoints }, (state) => {
-      apply.restored(marked.index, state);
-      this.replay();
-    }).begin();
+    this.accept(() =>
+      new SnapshotRestore(member, marked, { origin: 'stored', checkpoints: snapshots.checkpoints }, (state) => {
+        apply.restored(marked.index, state);
+        this.replay();
+      }).begin(),
+    );
+  }
+
+  /** Makes the first changes of this start, now that all parts of the data are there and fit each other. */
+  private accept(done: () => void): void {
+    const { member, tracker } = this.parts;
+    const { storage } = member.options;
+    const track = (problem?: Failure): void => {
+      if (problem !== undefined) throw new MemberStop(problem);
+      tracker.begin(this.recovered?.commit ?? 0, done);
+    };
+    if (storage.allowWrites === undefined) track();
+    else storage.allowWrites((problem) => member.post(() => track(problem)));
   }
 
   /**
@@ -194,6 +207,9 @@ export class Startup<M> {
   }
 
   private replay(): void {
+    const marked = this.recovered?.snapshot;
+    // The other snapshots go only once the state has been restored. Without any, the call is left out so that a download can resume.
+    if (this.hasUnmarked) this.parts.member.options.storage.snapshots.removeAllBut(marked === undefined ? [] : [marked.id]);
     this.parts.apply.commit(this.recovered?.commit ?? 0, 0, 0);
     this.replaying = true;
     this.parts.snapshots.checkpoints?.begin();

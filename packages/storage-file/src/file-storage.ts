@@ -1,4 +1,4 @@
-import { encodeText, failure, invariant, isFailure, lostDataAdvice } from '@quorate/interface';
+import { encodeText, invariant, isFailure } from '@quorate/interface';
 import type {
   Config,
   Disk,
@@ -17,11 +17,14 @@ import type {
   StorageMark,
   StoredMember,
 } from '@quorate/interface';
+import { withoutPeers } from '@quorate/interface/internal';
 import { FileJournal } from './journal/file-journal.ts';
 import type { JournalContext } from './journal/segment.ts';
-import { createFileSnapshots } from './snapshots/file-snapshots.ts';
+import { createFileSnapshots, removeOwnPartials } from './snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from './snapshots/file-snapshots.ts';
-import { checkIdentity, encodeIdentity, isUnbound, newIdentity, unboundFormat } from './identity/identity-file.ts';
+import { encodeIdentity, newLayout, unboundFormat } from './identity/identity-file.ts';
+import { lockDirectory, makeFolders, nextIdentity } from './identity/open-directory.ts';
+import { Inventory } from './recovery/inventory.ts';
 import { decodeIncarnations, encodeIncarnations } from './identity/incarnations-file.ts';
 import { inOrder } from './io/loop.ts';
 import { encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
@@ -68,8 +71,10 @@ export class FileStorage implements Storage {
   #journal: Journal | undefined;
   #snapshots: FileSnapshotStore | undefined;
   #identity: Identity | undefined;
-  #formatVersion = 0;
+  #layout = newLayout(0, false);
+  #inventory: Inventory | undefined;
   #locked = false;
+  #isRecordQueued = false;
   // Pending rewrites of small files, which run one at a time.
   readonly #rewrites: (() => void)[] = [];
   /** The number of calls in flight. `close` keeps the directory locked until they are complete. */
@@ -157,32 +162,51 @@ export class FileStorage implements Storage {
 
   #open(expected: ExpectedIdentity, done: (identity: Identity | Failure) => void): void {
     const { directory, disk } = this.#options;
-    this.#formatVersion = expected.formatVersion;
     const fail = (failed: Failure): void => this.#unlock(() => done(failed));
-    disk.makeDirectory(directory, (mkdirFailure) => {
-      if (mkdirFailure !== undefined) return done(aboutDirectory(directory, mkdirFailure));
-      disk.lock(`${directory}/lock`, (lockFailure) => {
-        if (lockFailure !== undefined) return done(lockFailure);
-        this.#locked = true;
-        const directories = ['journal', 'snapshots'].map(
-          (name) => (next: Done) => disk.makeDirectory(`${directory}/${name}`, next),
-        );
-        const names = [
-          // If the directory's entry in its parent were lost in a power failure, the next start would create a new identity.
-          (next: Done): void => syncParent(disk, directory, next),
-          ...directories,
-          (next: Done): void => disk.syncDirectory(directory, next),
-        ];
-        inOrder(names, (failed) => {
+    lockDirectory(this.#options, (unlocked) => {
+      if (unlocked !== undefined) return done(unlocked);
+      this.#locked = true;
+      nextIdentity(this.#options, this.isShared, expected, (found) => {
+        if (isFailure(found)) return fail(found);
+        const { identity, layout } = found;
+        const [isChecked, record] = [expected.isReadOnly === true, (): void => this.#recordProgress()];
+        const inventory = new Inventory({ disk, directory, isChecked, recordedBatches: layout.journalBatches, record });
+        [this.#identity, this.#layout, this.#inventory] = [identity, layout, inventory];
+        const prepare = (next: Done): void =>
+          inOrder([(made) => makeFolders(this.#options, made), (written) => this.#amend({}, written)], next);
+        const sweep = (next: Done): void => removeOwnPartials(disk, `${directory}/snapshots`, identity.member, next);
+        const finish: Done = (failed) => {
           if (failed !== undefined) return fail(failed);
-          this.#identify(expected, (identity) => {
-            if (isFailure(identity)) return fail(identity);
-            this.#assemble(identity);
-            done(identity);
-          });
-        });
+          this.#assemble(identity);
+          done(identity);
+        };
+        // A new directory has nothing to lose, and an engine may be created under its disk id at once.
+        if (identity.incarnation === 1) prepare(finish);
+        else inventory.change((next) => inOrder([prepare, sweep], next), finish);
       });
     });
+  }
+
+  allowWrites(done: Done): void {
+    invariant(this.#inventory !== undefined, 'the storage is not open');
+    this.#inventory.allowWrites(this.#begin(done));
+  }
+
+  /** The record only makes a later check stricter, so no write waits for it, and its failure does not stop the member. */
+  #recordProgress(): void {
+    if (this.#closing.length > 0 || !this.#locked || this.#isRecordQueued) return;
+    this.#isRecordQueued = true;
+    const written: Done = (failed) =>
+      failed && this.#options.report(`${failed.code}: the progress of the journal could not be recorded: ${failed.text}`);
+    this.#amend(() => {
+      this.#isRecordQueued = false;
+      return {};
+    }, written);
+  }
+
+  forgetPeers(peers: readonly MemberId[], done: Done): void {
+    this.#inventory?.forget(peers);
+    this.#amend((identity) => withoutPeers(identity, peers), done);
   }
 
   rememberPeer(peer: MemberId, diskId: string, remembered: Done, peerFeatures?: Identity['peerFeatures']): void {
@@ -212,7 +236,7 @@ export class FileStorage implements Storage {
   }
 
   unbindProtocol(done: Done): void {
-    this.#formatVersion = unboundFormat;
+    this.#layout = { ...this.#layout, formatVersion: unboundFormat };
     this.#amend({}, done);
   }
 
@@ -220,11 +244,11 @@ export class FileStorage implements Storage {
     this.#amend({ clusterId }, remembered);
   }
 
-  #amend(fields: Partial<Identity>, remembered: Done): void {
+  #amend(fields: Partial<Identity> | ((identity: Identity) => Partial<Identity>), remembered: Done): void {
     this.#rewrite(remembered, (finish) => {
       const identity = this.#identity;
       invariant(identity !== undefined, 'the storage is not open');
-      this.#write({ ...identity, ...fields }, finish);
+      this.#write({ ...identity, ...(typeof fields === 'function' ? fields(identity) : fields) }, finish);
     });
   }
 
@@ -324,31 +348,9 @@ export class FileStorage implements Storage {
     };
   }
 
-  #identify(expected: ExpectedIdentity, done: (identity: Identity | Failure) => void): void {
-    const { directory, disk } = this.#options;
-    const path = `${directory}/identity`;
-    const store = (identity: Identity): void => this.#write(identity, (failed) => done(failed ?? identity));
-    disk.list(directory, (names) => {
-      if (isFailure(names)) return done(names);
-      if (names.includes('identity'))
-        return readFile(disk, path, (bytes) => {
-          if (isFailure(bytes)) return done(bytes);
-          const found = checkIdentity({ path, bytes, isShared: this.isShared }, expected, disk.crc32);
-          if (isUnbound(bytes, disk.crc32)) this.#formatVersion = unboundFormat;
-          if (isFailure(found)) done(found);
-          else store({ ...found, incarnation: found.incarnation + 1 });
-        });
-      // A journal without an identity is refused: it may belong to any member, and that member may have voted.
-      disk.list(`${directory}/journal`, (files) => {
-        if (isFailure(files)) done(files);
-        else if (files.length > 0) done(identityMissing(path));
-        else store(newIdentity(expected));
-      });
-    });
-  }
-
   #write(identity: Identity, done: Done): void {
-    const bytes = encodeIdentity(identity, this.#formatVersion, this.#options.disk.crc32, this.isShared);
+    const layout = { ...this.#layout, journalBatches: this.#inventory?.batches ?? 0 };
+    const bytes = encodeIdentity(identity, layout, this.#options.disk.crc32);
     this.#smallFiles.write('identity', bytes, (failed) => {
       if (failed === undefined) this.#identity = identity;
       done(failed);
@@ -361,6 +363,7 @@ export class FileStorage implements Storage {
     const owner = { group, salt: disk.crc32(encodeText(identity.diskId), 0) };
     const { incarnation } = identity;
     const onReadFailure = (path: string, failed: Failure): void => this.#scrub?.noteReadFailure(path, failed);
+    const shared = { onReadFailure, inventory: this.#inventory, snapshotSuffix: this.#layout.snapshotSuffix };
     this.#journal = this.createJournal({
       disk,
       host,
@@ -370,11 +373,11 @@ export class FileStorage implements Storage {
       segmentBytes,
       report,
       onSync,
-      onReadFailure,
       reservesMarker: reserve,
       isShort: (idleBytes) => this.#reserve.isShort(idleBytes),
+      ...shared,
     });
-    this.#snapshots = createFileSnapshots({ disk: this.snapshotDisk, directory: `${directory}/snapshots`, onReadFailure });
+    this.#snapshots = createFileSnapshots({ disk: this.snapshotDisk, directory: `${directory}/snapshots`, ...shared });
   }
 
   #unlock(done: Done): void {
@@ -382,26 +385,4 @@ export class FileStorage implements Storage {
     this.#locked = false;
     this.#options.disk.unlock(`${this.#options.directory}/lock`, done);
   }
-}
-
-/**
- * Syncs the directory's entry in its parent. If this process may not read the parent, the operator must have created the
- * directory, and the entry is assumed to be durable.
- */
-function syncParent(disk: Disk, directory: string, done: Done): void {
-  const trimmed = directory.replace(/(?<=.)\/+$/u, '');
-  const slash = trimmed.lastIndexOf('/');
-  const parent = slash < 0 ? '.' : slash === 0 ? '/' : trimmed.slice(0, slash);
-  disk.syncDirectory(parent, (failed) => done(failed?.code === 'E_DISK_ACCESS' ? undefined : failed));
-}
-
-function identityMissing(path: string): Failure {
-  const what = `the identity file ${path} is missing although there is a journal`;
-  return failure('E_IDENTITY_MISSING', `${what}. ${lostDataAdvice}`, 65);
-}
-
-function aboutDirectory(directory: string, failed: Failure): Failure {
-  if (failed.code !== 'E_DISK_TYPE') return failed;
-  const what = `the data directory ${directory} is a file, not a directory`;
-  return failure('E_DATA_DIR', `${what}. Choose another path, or move the file away.`, 78);
 }

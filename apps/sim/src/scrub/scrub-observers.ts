@@ -7,7 +7,7 @@ export function scrubObservers({ cluster, plan, world }: SimulationContext): rea
     if (durable.snapshot === undefined || isCopy || wiped) return;
     // The author of a checkpoint has no file for it.
     if (durable.snapshot.id.startsWith('c') && durable.snapshot.id.includes(`-m${id}-`)) return;
-    const path = `data/snapshots/${durable.snapshot.id}.snap`;
+    const path = `data/snapshots/${durable.snapshot.id}.snapshot`;
     if (!cluster.member(id).medium.paths().includes(path))
       world.ledger.violate('whole-recovery', `member ${id} deleted ${path} before its journal durably named a newer snapshot`);
   };

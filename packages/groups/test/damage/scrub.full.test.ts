@@ -29,7 +29,7 @@ describe.each(protocols)('under %s', (_name, core) => {
     const cluster = await started(kind, core, { scrubIntervalMs: 500 });
     const damages = [
       ['.seg', 'early a'],
-      ['.snap', 'early a'],
+      ['.snapshot', 'early a'],
       ['identity', 'n2'],
       ['lives', 'since'],
       ['genesis.json', 'n2'],

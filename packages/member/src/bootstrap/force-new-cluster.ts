@@ -7,6 +7,7 @@ import type { ForceCheck } from '@quorate/replica/internal';
 import { newDiskId, randomHex } from './member-ids.ts';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 import { readStored, setMark, unsupported, withOpenStorage } from './stored-member.ts';
+import { findDamage } from '../repair/find-damage.ts';
 
 const warning =
   'forcing a new cluster with only this member. Writes that only the others held are lost, and writes that were never acknowledged may ' +
@@ -60,6 +61,8 @@ export async function forceNewCluster(
     newDiskId: newDiskId(host),
     machine: { service, name: stateMachine.name },
   };
+  const damage = await findDamage(storage, expected, stateMachine);
+  if (damage !== undefined) return damage;
   const options = { ...identity, clusterId, wallMs, recovery: command && { ...command, wallMs } };
   const check = protocolCheck(program, { protocol: stored.owner.protocol, config: identity.genesis });
   const result = await withOpenStorage(storage, expected, async () => {

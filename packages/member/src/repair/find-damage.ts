@@ -1,7 +1,7 @@
 import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { ExpectedIdentity, Failure, Identity, Recovered, SnapshotMeta, StateMachine, Storage } from '@quorate/interface';
 import { isCheckpointId } from '@quorate/interface/internal';
-import { engineKey, engineStart } from '@quorate/replica/internal';
+import { engineKey, engineStart, readOnlyIdentity, takeInventory } from '@quorate/replica/internal';
 import { withOpenStorage } from '../bootstrap/stored-member.ts';
 import { engineResult } from '../engine/engine-result.ts';
 import { readingContext } from '../engine/reading-context.ts';
@@ -23,12 +23,11 @@ export async function findDamage(
   machine: Machine,
   warning?: HangWarning,
 ): Promise<Failure | undefined> {
-  const result = await withOpenStorage(storage, expected, async (identity) => {
+  const result = await withOpenStorage(storage, readOnlyIdentity(storage, expected), async (identity) => {
     const recovered = await new Promise<Recovered | Failure>((resolve) => storage.journal.open(resolve));
     if (isFailure(recovered)) return recovered;
     if (recovered.damaged.length > 0) return failure('E_DATA_DAMAGED', `the journal has corrupt entries. ${lostDataAdvice}`, 65);
-    const lives = await new Promise((resolve) => (storage.readLives ? storage.readLives(resolve) : resolve(undefined)));
-    return isFailure(lives) ? lives : stateDamage(storage, identity, recovered, { machine, warning });
+    return stateDamage(storage, identity, recovered, { machine, warning });
   });
   return isFailure(result) ? result : undefined;
 }
@@ -41,7 +40,9 @@ async function stateDamage(
 ): Promise<Failure | undefined> {
   const { durable } = stateMachine;
   const marked = recovered.snapshot;
-  const listed = await new Promise<readonly SnapshotMeta[] | Failure>((resolve) => storage.snapshots.list(resolve));
+  const listed = await new Promise<readonly SnapshotMeta[] | Failure>((resolve) =>
+    takeInventory({ storage, identity, recovered }, (step) => step(), resolve),
+  );
   if (isFailure(listed)) return listed;
   const hasFile = listed.some(({ id }) => id === marked?.id);
   if (durable !== undefined) {

@@ -127,5 +127,5 @@ test.each([false, true])('the token rises across a restart (forceNewCluster: %s)
   await cluster.open('a', { forceNewCluster });
   const after = runsIn(cluster);
   await cluster.world.until(() => after.length > 0);
-  expect([before[0]?.token, after[0]?.token]).toEqual([1, forceNewCluster ? 1e15 : 2]);
+  expect([before[0]?.token, after[0]?.token]).toEqual([1, forceNewCluster ? 1000 * cluster.world.host().wallMs() : 2]);
 });

@@ -268,7 +268,7 @@ test.each(Object.entries(formats))('E_VERSION of %s: the data stays for a progra
   await member.close();
   const files = () =>
     readdirSync(directory, { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.startsWith(part) && /^lives$|\.(?:seg|snap)$/u.test(name))
+      .filter((name) => name.startsWith(part) && /^lives$|\.(?:seg|snapshot)$/u.test(name))
       .map((name) => join(directory, name));
   const shiftAll = (step: number) => {
     for (const file of files()) {

@@ -99,9 +99,9 @@ test('a truncated snapshot is reported as damaged, and an unreferenced one is ig
   await vi.waitFor(() => expect(first.status().snapshot.index).toBeGreaterThan(0));
   await first.close();
   const files = join(options.directory, 'snapshots');
-  const name = readdirSync(files).find((file) => file.endsWith('.snap')) ?? '';
+  const name = readdirSync(files).find((file) => file.endsWith('.snapshot')) ?? '';
   const bytes = readFileSync(join(files, name));
-  writeFileSync(join(files, 'stray.snap'), bytes.subarray(0, 100));
+  writeFileSync(join(files, 'stray.snapshot'), bytes.subarray(0, 100));
   writeFileSync(join(files, 'stray.partial'), 'half');
   const second = await openMember({ ...options, stateMachine: register() });
   expect(JSON.parse(decodeText(await second.read(new Uint8Array(0))) ?? '')).toHaveLength(20);

@@ -6,6 +6,7 @@ import type { EngineDatabase, EngineRequest, RecordEngine } from './record-engin
 import { RecordStore } from './record-store.ts';
 import { scrubSteps } from './scrub-steps.ts';
 import { SpaceReclaimer } from './space-reclaimer.ts';
+import { staleDatabase } from './stale-database.ts';
 
 type Done = (failure?: Failure) => void;
 
@@ -154,6 +155,8 @@ export class NodeEngine {
     return this.locate(done, (directory) => {
       this.openDatabase({ directory, owner, mode, warn, onFailure: (failed) => journal.onFailure(failed) }, (database) => {
         if (isFailure(database)) return done(database);
+        const stale = isReadOnly ? undefined : staleDatabase(database, this.inner);
+        if (stale !== undefined) return database.close((unclosed) => done(unclosed ?? stale));
         this.store = new RecordStore(database, host, overlayBytes, { isReadOnly });
         this.store.onWarning = warn;
         if (!isReadOnly) this.store.onDamage = (damage) => host.endOfTurn(() => this.damaged(damage));

@@ -2,6 +2,7 @@ import { describeMachine, failure, isSameMachine, lostDataAdvice, machineMismatc
 import type { Crc32, ExpectedIdentity, Failure, Identity, MachineName, QuorumSizes } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import { encodeChecked, parseChecked } from '../format/checked-json.ts';
+import { earlierSuffix, snapshotSuffix } from '../snapshots/snapshot-file.ts';
 
 /** The version of the data directory's layout. */
 export const directoryFormat = 1;
@@ -17,15 +18,40 @@ interface IdentityFile {
   readonly isShared: boolean;
 }
 
+/** What the identity file says about the other files of its directory. */
+export interface Layout {
+  readonly isShared: boolean;
+  readonly formatVersion: number;
+  /** The journal has at least this many batches. */
+  readonly journalBatches: number;
+  readonly snapshotSuffix: string;
+}
+
+/** Returns the layout of a new directory. */
+export function newLayout(formatVersion: number, isShared: boolean): Layout {
+  return { isShared, formatVersion, journalBatches: 0, snapshotSuffix };
+}
+
+/** Returns the layout of an existing directory. If an earlier release has run there, its snapshots keep names which that release can find. */
+export function storedLayout(bytes: Uint8Array, { isShared, formatVersion }: Layout, crc32: Crc32): Layout {
+  const fields: Partial<Record<string, unknown>> = parseChecked(bytes, crc32) ?? {};
+  return {
+    isShared,
+    formatVersion: fields['protocolFormat'] === unboundFormat ? unboundFormat : formatVersion,
+    journalBatches: Number(fields['journalBatches'] ?? 0),
+    snapshotSuffix: fields['snapshotSuffix'] === snapshotSuffix ? snapshotSuffix : earlierSuffix,
+  };
+}
+
 /** Encodes the file `identity`: a line of JSON and its checksum. */
-export function encodeIdentity(identity: Identity, formatVersion: number, crc32: Crc32, isShared = false): Uint8Array {
+export function encodeIdentity(identity: Identity, { isShared, formatVersion, ...files }: Layout, crc32: Crc32): Uint8Array {
   const { clusterId, member, name, protocol, diskId, incarnation, peerDisks, machine, quorumSizes, history, historyCandidate } =
     identity;
   const peers = [...peerDisks].sort(([a], [b]) => a - b);
   const layout = isShared ? { format: sharedFormat, shared: true } : { format: directoryFormat };
   const fields = { ...layout, clusterId, member, name, protocol, protocolFormat: formatVersion, diskId, incarnation, peers };
   return encodeChecked(
-    { ...fields, machine, quorumSizes, history, historyCandidate, peerFeatures: identity.peerFeatures },
+    { ...fields, machine, quorumSizes, history, historyCandidate, peerFeatures: identity.peerFeatures, ...files },
     crc32,
   );
 }
@@ -80,11 +106,6 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
     return refused('E_MEMBER_ID', mine, `${advice.useFirstName.operator}, or another data directory.`);
   }
   return identityOf(fields) ?? damaged(path);
-}
-
-/** True if the identity file was written after `Storage.unbindProtocol`. */
-export function isUnbound(bytes: Uint8Array, crc32: Crc32): boolean {
-  return (parseChecked(bytes, crc32) as Partial<Record<string, unknown>> | undefined)?.['protocolFormat'] === unboundFormat;
 }
 
 /** Reads the identity without comparing it with anything. */

@@ -5,6 +5,11 @@ import { loop } from './loop.ts';
 /** A callback that receives nothing on success, or else the failure. */
 export type Done = (failed?: Failure) => void;
 
+/** Lists a folder, which counts as empty if it does not exist. */
+export function listFolder(disk: Disk, path: string, done: (names: readonly string[] | Failure) => void): void {
+  disk.list(path, (names) => done(isFailure(names) && names.code === 'E_DISK_MISSING' ? [] : names));
+}
+
 /** Reads a whole file; for small files only. */
 export function readFile(disk: Disk, path: string, done: (bytes: Uint8Array | Failure) => void): void {
   disk.open(path, 'read', (file) => {

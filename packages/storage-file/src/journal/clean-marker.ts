@@ -18,6 +18,8 @@ export interface CleanMarker {
    * of older programs, which do not record this.
    */
   readonly isLast: boolean;
+  /** True if a later start than the identity records has written the marker. */
+  readonly isFromLaterStart: boolean;
 }
 
 const name = 'clean';
@@ -69,6 +71,7 @@ export function readCleanMarker(context: JournalContext, done: (marker: CleanMar
     const fields: Partial<Record<string, unknown>> = parseChecked(bytes, disk.crc32) ?? {};
     const { sequence, hash, incarnation } = fields;
     const isLast = incarnation === context.incarnation - 1;
-    done(typeof sequence === 'number' && typeof hash === 'number' ? { sequence, hash, isLast } : undefined);
+    const isFromLaterStart = typeof incarnation === 'number' && incarnation >= context.incarnation;
+    done(typeof sequence === 'number' && typeof hash === 'number' ? { sequence, hash, isLast, isFromLaterStart } : undefined);
   });
 }

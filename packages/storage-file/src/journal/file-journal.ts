@@ -118,7 +118,7 @@ export class FileJournal implements Journal {
       if ((state.index.oldestGeneration() ?? Infinity) <= generation) this.onDamage?.(damage);
     });
     const snapshots = snapshotTargets(
-      snapshotDirectory,
+      { directory: snapshotDirectory, snapshotSuffix: this.#context.snapshotSuffix },
       () => state.snapshot,
       (damage) => this.onDamage?.(damage),
     );

@@ -16,6 +16,7 @@ export interface ChainState {
   chain: number;
   /** Segments of lower generations are no longer needed. It never decreases. */
   firstGeneration: number;
+  readonly met: Map<MemberId, IncarnationProgress>;
   /** Returns the highest log index, for error messages. A shared journal has none. */
   lastIndex(): Index | undefined;
   /** Applies a batch that recovery has read. Returns the `lastIndex` of its end mark, or undefined if its content is malformed. */

@@ -3,8 +3,9 @@ import type { Failure, IndexRange } from '@quorate/interface';
 import type { BatchLocation, EncodedBatch } from '../format/batch-encoder.ts';
 import { headerBytes } from '../format/batch-format.ts';
 import { skipBytes, stuckWrite } from '../io/whole-file.ts';
-import { recoverJournal } from '../recovery/journal-recovery.ts';
-import type { FoundJournal } from '../recovery/journal-recovery.ts';
+import type { Done } from '../io/whole-file.ts';
+import { scanJournal } from '../recovery/journal-recovery.ts';
+import type { FoundJournal, ScannedJournal } from '../recovery/journal-recovery.ts';
 import { inOrder } from '../io/loop.ts';
 import { reserveCleanMarker, writeCleanMarker } from './clean-marker.ts';
 import { readEntriesOf } from './journal-reader.ts';
@@ -37,7 +38,7 @@ export interface BatchSource<State extends ChainState, Encoded extends PhysicalB
 }
 
 // The phase `writing` lasts from selecting the batches until their sync returns, including any wait for a new segment.
-type Phase = 'new' | 'opening' | 'idle' | 'writing' | 'failed' | 'closed';
+type Phase = 'new' | 'opening' | 'read-only' | 'idle' | 'writing' | 'failed' | 'closed';
 
 /** A chain of physical batches in segment files. It recovers them, writes and syncs one at a time, and recycles obsolete segments. */
 export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch> {
@@ -84,22 +85,28 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     return this.#segments;
   }
 
-  /** Recovers the state, and then runs `describe`, which may read. The log accepts writes once that has succeeded. */
+  /**
+   * Recovers the state, and then runs `describe`, which may read. The log accepts writes once that has succeeded, or once the inventory
+   * allows them.
+   */
   open<Result>(describe: (done: (result: Result | Failure) => void) => void, done: (result: Result | Failure) => void): void {
     invariant(this.#phase === 'new', 'the journal was opened twice');
+    const { inventory } = this.#context;
     this.#phase = 'opening';
     const finish = (result: Result | Failure): void => {
-      this.#phase = isFailure(result) ? 'failed' : 'idle';
+      this.#phase = isFailure(result) ? 'failed' : this.#allocator === undefined ? 'read-only' : 'idle';
       done(result);
       this.#notifyIdle();
     };
-    recoverJournal(this.#context, this.#source.createState, (found) => {
-      if (isFailure(found)) return finish(found);
-      this.#adopt(found);
-      inOrder([(next) => this.#firstSegment(next), (next) => reserveCleanMarker(this.#context, next)], (failed) => {
-        if (failed === undefined) describe(finish);
-        else finish(failed);
-      });
+    scanJournal(this.#context, this.#source.createState, (scanned) => {
+      if (isFailure(scanned)) return finish(scanned);
+      // Recovery returns one of the states that `createState` made.
+      this.#state = scanned.state as State;
+      this.#segments = [...scanned.segments];
+      const repair = (next: Done): void => this.#repair(scanned, next);
+      const proceed: Done = (failed) => (failed === undefined ? describe(finish) : finish(failed));
+      if (inventory === undefined) repair(proceed);
+      else inventory.checkJournal(scanned, repair, proceed);
     });
   }
 
@@ -159,9 +166,20 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
 
   // ── recovery ───────────────────────────────────────────────────────────────────────────────────────────
 
+  #repair(scanned: ScannedJournal, done: Done): void {
+    invariant(this.#reading === 0, 'a repair replaces segments, so no read may be in flight');
+    this.#segments = [];
+    scanned.repair((found) => {
+      if (isFailure(found)) return done(found);
+      this.#adopt(found);
+      inOrder([(next) => this.#firstSegment(next), (next) => reserveCleanMarker(this.#context, next)], (failed) => {
+        if (failed === undefined && this.#phase === 'read-only') this.#phase = 'idle';
+        done(failed);
+      });
+    });
+  }
+
   #adopt(found: FoundJournal): void {
-    // Recovery returns one of the states that `createState` made.
-    this.#state = found.state as State;
     this.#segments = [...found.segments];
     this.#bypassCache(true);
     this.#counts.tornBatches = found.tornBatches;
@@ -269,6 +287,7 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     this.#source.apply(encoded, location);
     this.#count(encoded);
     this.#maintainSegments(segment);
+    if (this.#counts.syncs === 1 || location.offset === headerBytes) this.#context.inventory?.recordProgress();
     this.#phase = 'idle';
     // Batches that were appended during the sync are written now. If there are none, later ones wait for their own flush.
     const gathered = this.#source.hasQueued();

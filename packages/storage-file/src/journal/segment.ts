@@ -1,5 +1,6 @@
 import type { Disk, Failure, Host } from '@quorate/interface';
 import type { JournalOwner } from '../format/batch-format.ts';
+import type { Inventory } from '../recovery/inventory.ts';
 
 /** One file of the journal, open for reading and writing. */
 export interface Segment {
@@ -20,6 +21,10 @@ export interface Segment {
 
 /** The settings and dependencies that all parts of one journal share. */
 export interface JournalContext {
+  /** @internal Compares the journal with the rest of its data directory. */
+  readonly inventory?: Inventory | undefined;
+  /** @internal The ending of the names of new snapshot files. */
+  readonly snapshotSuffix?: string | undefined;
   /** @internal Is told when a reader cannot read a file. */
   readonly onReadFailure?: ((path: string, failed: Failure) => void) | undefined;
   readonly disk: Disk;

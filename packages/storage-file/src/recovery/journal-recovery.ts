@@ -13,7 +13,7 @@ import { scanSegment } from './segment-scan.ts';
 import type { ScanEnd } from './segment-scan.ts';
 import { segmentName } from '../journal/segment.ts';
 import type { JournalContext, Segment } from '../journal/segment.ts';
-import { renewSpares } from './spare-segments.ts';
+import { checkSpares, renewSpares } from './spare-segments.ts';
 import { findStray } from './stray-search.ts';
 import type { Stray } from './stray-search.ts';
 import { writeAll, writeNew } from '../io/whole-file.ts';
@@ -36,44 +36,90 @@ export interface FoundJournal {
 /** The maximum size of the copy of a torn batch that is kept for later inspection. */
 const tornCopyBytes = 1_048_576;
 
+/** A journal that has been read, and in which no byte has changed yet. */
+export interface ScannedJournal {
+  readonly state: ChainState;
+  /** All open segments. They can be read until `repair` is called, which takes them over. */
+  readonly segments: readonly Segment[];
+  readonly marker: CleanMarker | undefined;
+  /** Removes what nothing can use, and makes the journal ready for new batches. */
+  repair(done: (found: FoundJournal | Failure) => void): void;
+}
+
 /** Opens every segment, reads every batch, and applies the recovery rules of docs/internals/storage-and-network.md. */
-export function recoverJournal(
+export function scanJournal(
   context: JournalContext,
   createState: () => ChainState,
-  done: (found: FoundJournal | Failure) => void,
+  done: (scanned: ScannedJournal | Failure) => void,
 ): void {
   readCleanMarker(context, (marker) => {
     openSegments(context, (opened) => {
       if (isFailure(opened)) return done(opened);
-      const close = (result: FoundJournal | Failure): void => {
-        if (isFailure(result)) for (const segment of opened.segments) context.disk.close(segment.file);
-        done(result);
+      const closed = (failed: Failure): Failure => {
+        for (const segment of opened.segments) context.disk.close(segment.file);
+        return failed;
       };
       const newest = marker?.isLast === true ? marker.sequence : undefined;
       scanCheckingMarker(context, { segments: opened.segments, newest, createState }, (scanned) => {
-        if (isFailure(scanned)) return close(scanned);
+        if (isFailure(scanned)) return done(closed(scanned));
+        const { state, segments, usedCount, end, isCertain } = scanned;
         // Only a later batch proves that a damaged one was once durable.
-        if (scanned.end.damage !== undefined) return close(scanned.end.damage);
-        const { segments, skipped, isCertain } = scanned;
+        if (end.damage !== undefined) return done(closed(end.damage));
         // The existing segments must include the oldest generation that the journal still needs.
-        if (opened.firstGeneration > scanned.state.firstGeneration)
-          return close(missingSegment(context.directory, segmentName(opened.firstGeneration - 1)));
-        for (const name of opened.below) context.disk.remove(`${context.directory}/${name}`, () => undefined);
-        for (const { file, path } of skipped) {
-          context.disk.close(file);
-          context.disk.remove(path, () => undefined);
-        }
-        const tail = segments[scanned.usedCount - 1];
-        const roomBytes = tail === undefined ? 0 : tail.bytes - scanned.end.offset;
-        const spares = segments.slice(scanned.usedCount);
-        renewSpares(context, { spares, isEmpty: isCertain, roomBytes }, (renewed) => {
-          if (isFailure(renewed)) return close(renewed);
-          const next = renewed[0] === spares[0] ? scanned.next : undefined;
-          const found = { ...scanned, next, segments: [...segments.slice(0, scanned.usedCount), ...renewed], marker };
-          settle(context, found, close);
+        if (opened.firstGeneration > state.firstGeneration)
+          return done(closed(missingSegment(context.directory, segmentName(opened.firstGeneration - 1))));
+        const tail = segments[usedCount - 1];
+        const roomBytes = tail === undefined ? 0 : tail.bytes - end.offset;
+        const repair: ScannedJournal['repair'] = (repaired) =>
+          repairJournal(context, { ...scanned, marker }, opened.leftovers, (found) =>
+            repaired(isFailure(found) ? closed(found) : found),
+          );
+        checkSpares(context, { spares: segments.slice(usedCount), isEmpty: isCertain, roomBytes }, (damage) => {
+          const failed = damage ?? missingBatches(context, { ...scanned, marker });
+          done(failed === undefined ? { state, segments: opened.segments, marker, repair } : closed(failed));
         });
       });
     });
+  });
+}
+
+type MarkedRange = ScannedRange & { readonly marker: CleanMarker | undefined };
+
+/** Returns the failure for a journal that lacks the batch which the marker of a shutdown names. */
+function missingBatches(
+  { directory }: JournalContext,
+  { state, segments, usedCount, end, marker }: MarkedRange,
+): Failure | undefined {
+  if (marker === undefined || marker.sequence < state.sequence || marker.sequence === 0) return undefined;
+  const tail = segments[usedCount - 1];
+  if (tail === undefined) {
+    const text = `the journal is empty, but batch ${marker.sequence} had been written before its last shutdown (directory ${directory}). Put its segments back, if they exist. ${lostDataAdvice}`;
+    return failure('E_JOURNAL_MISSING', text, 65);
+  }
+  if (marker.sequence === state.sequence && marker.hash === state.chain) return undefined;
+  return corrupt(
+    { path: tail.path, offset: end.offset, after: state.lastIndex() },
+    'batches are missing at the end of the journal',
+  );
+}
+
+function repairJournal(
+  context: JournalContext,
+  scanned: MarkedRange,
+  leftovers: readonly string[],
+  done: (found: FoundJournal | Failure) => void,
+): void {
+  const { segments, usedCount, skipped } = scanned;
+  for (const name of leftovers) context.disk.remove(`${context.directory}/${name}`, () => undefined);
+  for (const { file, path } of skipped) {
+    context.disk.close(file);
+    context.disk.remove(path, () => undefined);
+  }
+  const spares = segments.slice(usedCount);
+  renewSpares(context, spares, (renewed) => {
+    if (isFailure(renewed)) return done(renewed);
+    const next = renewed[0] === spares[0] ? scanned.next : undefined;
+    settle(context, { ...scanned, next, segments: [...segments.slice(0, usedCount), ...renewed] }, done);
   });
 }
 
@@ -247,23 +293,9 @@ function damaged(state: ChainState, found: { tail: Segment; offset: number; stra
  * Repairs the end of the journal, so that every batch in it is certainly on disk. Then sorts the segments into needed,
  * preallocated and obsolete ones.
  */
-function settle(
-  context: JournalContext,
-  found: Scanned & { readonly segments: readonly Segment[]; readonly marker: CleanMarker | undefined },
-  done: (found: FoundJournal | Failure) => void,
-): void {
+function settle(context: JournalContext, found: MarkedRange, done: (found: FoundJournal | Failure) => void): void {
   const { state, segments, usedCount, end, next, marker } = found;
   const named = marker !== undefined && marker.sequence >= state.sequence;
-  if (named && (marker.sequence !== state.sequence || marker.hash !== state.chain) && usedCount > 0) {
-    const tail = segments[usedCount - 1] as Segment;
-    return done(
-      corrupt({ path: tail.path, offset: end.offset, after: state.lastIndex() }, 'batches are missing at the end of the journal'),
-    );
-  }
-  if (named && usedCount === 0 && marker.sequence > 0) {
-    const text = `the journal is empty, but batch ${marker.sequence} had been written before its last shutdown (directory ${context.directory}). Put its segments back, if they exist. ${lostDataAdvice}`;
-    return done(failure('E_JOURNAL_MISSING', text, 65));
-  }
   const torn = end.why === 'invalid' || next !== undefined;
   const rewrite = usedCount > 0 && (!named || torn || end.unmarked !== undefined);
   const result = (kept: readonly Segment[]): FoundJournal => ({

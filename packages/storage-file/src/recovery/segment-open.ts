@@ -3,6 +3,7 @@ import type { Disk, Failure } from '@quorate/interface';
 import { headerBytes, readSegmentHeader } from '../format/batch-format.ts';
 import { corrupt, foreignSegment, isDamage, newerFormat } from '../journal/journal-failures.ts';
 import { loop } from '../io/loop.ts';
+import { listFolder } from '../io/whole-file.ts';
 import { generationOf, segmentName, unfinishedNames } from '../journal/segment.ts';
 import type { JournalContext, Segment } from '../journal/segment.ts';
 
@@ -12,17 +13,18 @@ export interface OpenedSegments {
   /** The generation of the oldest segment; 1 for an empty directory. */
   readonly firstGeneration: number;
   /**
-   * The names of segments before a gap in the generations. They are left over from recycling, unless the scan shows that a needed
-   * segment is missing.
+   * The names of unfinished files, and of the segments before a gap in the generations. Such segments are left over from recycling, unless
+   * the scan shows that a needed segment is missing.
    */
-  readonly below: readonly string[];
+  readonly leftovers: readonly string[];
 }
 
-/** Lists the directory, removes unfinished files, opens the segments and checks their headers. */
+/** Lists the directory, opens the segments and checks their headers. */
 export function openSegments(context: JournalContext, done: (opened: OpenedSegments | Failure) => void): void {
   const { disk, directory } = context;
-  disk.list(directory, (names) => {
+  listFolder(disk, directory, (names) => {
     if (isFailure(names)) return done(names);
+    if (names.length === 0) return openListed(context, names, done);
     // The directory is synced first, because the previous process may have renamed a segment and died before the new name was
     // durable.
     disk.syncDirectory(directory, (unsynced) => {
@@ -33,9 +35,8 @@ export function openSegments(context: JournalContext, done: (opened: OpenedSegme
 }
 
 function openListed(context: JournalContext, names: readonly string[], done: (opened: OpenedSegments | Failure) => void): void {
-  const { disk, directory } = context;
-  for (const name of Object.values(unfinishedNames))
-    if (names.includes(name)) disk.remove(`${directory}/${name}`, () => undefined);
+  const { disk } = context;
+  const unfinished = Object.values(unfinishedNames).filter((name) => names.includes(name));
   const generations = names.map(generationOf).filter((found) => found !== undefined);
   generations.sort((a, b) => a - b);
   let start = generations.length - 1;
@@ -47,7 +48,7 @@ function openListed(context: JournalContext, names: readonly string[], done: (op
   let position = 0;
   loop((again) => {
     const generation = consecutive[position++];
-    if (generation === undefined) return done({ segments, firstGeneration, below });
+    if (generation === undefined) return done({ segments, firstGeneration, leftovers: [...unfinished, ...below] });
     openSegment(context, generation, (segment) => {
       if (isFailure(segment)) {
         closeAll(disk, segments);

@@ -1,7 +1,8 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { encodeSegmentHeader, headerBytes, pageBytes, readHeader } from '../format/batch-format.ts';
-import { loop } from '../io/loop.ts';
+import { inOrder } from '../io/loop.ts';
+import type { Done } from '../io/whole-file.ts';
 import { rewriteSegment } from './segment-rewrite.ts';
 import type { JournalContext, Segment } from '../journal/segment.ts';
 
@@ -14,33 +15,34 @@ export interface Spares {
   readonly roomBytes: number;
 }
 
-/** Recreates spare segments with a damaged header if they certainly held no batch. Otherwise it fails with the damage. */
-export function renewSpares(
-  context: JournalContext,
-  { spares, isEmpty, roomBytes }: Spares,
-  done: (spares: readonly Segment[] | Failure) => void,
-): void {
-  const result: Segment[] = [];
-  loop((again) => {
-    const spare = spares[result.length];
-    if (spare === undefined) return done(result);
-    const keep = (segment: Segment): void => {
-      result.push(segment);
-      again();
-    };
-    const { fault } = spare;
-    if (fault === undefined) return keep(spare);
-    const renew = (): void =>
-      renewSpare(context, spare, (renewed) => {
-        if (isFailure(renewed)) return done(renewed);
-        context.report(`a damaged journal segment that held no data was recreated (file ${spare.path}). Nothing is lost.`);
-        keep(renewed);
-      });
+/** Fails with the damage of a spare segment's header, unless that segment certainly held no batch. */
+export function checkSpares(context: JournalContext, { spares, isEmpty, roomBytes }: Spares, done: Done): void {
+  const check = (spare: Segment) => (next: Done) => {
     // The journal moves to the next segment only if a batch does not fit into the current one. With this much room left, such a
     // batch would have been large enough for the scan to find a trace of it.
-    if (isEmpty || (roomBytes >= 2 * pageBytes && spare.bytes >= context.segmentBytes)) return renew();
-    isProvablyUnused(context, spare, (clear) => (clear ? renew() : done(fault)));
-  });
+    if (spare.fault === undefined || isEmpty || (roomBytes >= 2 * pageBytes && spare.bytes >= context.segmentBytes)) next();
+    else isProvablyUnused(context, spare, (isUnused) => next(isUnused ? undefined : spare.fault));
+  };
+  inOrder(spares.map(check), done);
+}
+
+/** Recreates the spare segments that have a damaged header. They must have passed {@link checkSpares}. */
+export function renewSpares(
+  context: JournalContext,
+  spares: readonly Segment[],
+  done: (spares: readonly Segment[] | Failure) => void,
+): void {
+  const result = [...spares];
+  const renew = (spare: Segment, position: number) => (next: Done) => {
+    if (spare.fault === undefined) return next();
+    renewSpare(context, spare, (renewed) => {
+      if (isFailure(renewed)) return next(renewed);
+      context.report(`a damaged journal segment that held no data was recreated (file ${spare.path}). Nothing is lost.`);
+      result[position] = renewed;
+      next();
+    });
+  };
+  inOrder(spares.map(renew), (failed) => done(failed ?? result));
 }
 
 /**

@@ -12,6 +12,7 @@ import { FileWindow } from '../recovery/file-window.ts';
 import { wrongHeader } from '../recovery/segment-open.ts';
 import { scanSegment } from '../recovery/segment-scan.ts';
 import { createFileSnapshots } from '../snapshots/file-snapshots.ts';
+import { snapshotPath } from '../snapshots/snapshot-file.ts';
 import type { ScrubTarget } from './scrub.ts';
 
 const chunkBytes = 262_144;
@@ -36,15 +37,15 @@ export function segmentTargets(
 
 /** Returns the snapshot that a log continues from, if there is one. Only a newer one can replace it. */
 export function snapshotTargets(
-  directory: string,
+  folder: Pick<JournalContext, 'directory' | 'snapshotSuffix'>,
   current: () => LogState['snapshot'],
   repair: (damage: Failure) => void,
 ): ScrubTarget[] {
   const meta = current();
   if (meta === undefined) return [];
-  const path = `${directory}/${meta.id}.snap`;
+  const path = snapshotPath(folder, meta.id);
   const check: ScrubTarget['check'] = (disk, done) => {
-    const store = createFileSnapshots({ disk, directory });
+    const store = createFileSnapshots({ disk, ...folder });
     let offset = 0;
     loop((again) =>
       store.read(meta.id, offset, chunkBytes, (chunk) => {
@@ -74,7 +75,7 @@ function checkSegment(context: JournalContext, segment: Segment, done: Done): vo
     };
     const window = new FileWindow(disk);
     const copy: Segment = { generation, path, file, bytes: used, used: headerBytes, readers: 0 };
-    const state = { sequence: 0, chain: 0, firstGeneration: 1, lastIndex: () => undefined, replay: () => 0 };
+    const state = { sequence: 0, chain: 0, firstGeneration: 1, met: new Map(), lastIndex: () => undefined, replay: () => 0 };
     const scan = (): void =>
       scanSegment(context, copy, { state, window, previousEnd: undefined, newest: undefined }, (end) => {
         if (isFailure(end)) return finish(end);

@@ -180,7 +180,7 @@ export class SharedJournal {
     });
     const snapshots = [...replicas.values()].flatMap((replica) =>
       snapshotTargets(
-        folderOf(replica.member),
+        { directory: folderOf(replica.member), snapshotSuffix: this.#context.snapshotSuffix },
         () => (this.#dropped.has(replica) ? undefined : replica.log.snapshot),
         (damage) => ask(replica, damage),
       ),
@@ -212,7 +212,7 @@ export class SharedJournal {
 
   #change(member: MemberId, description: Uint8Array | undefined, ordinal: number, done: Done): void {
     const { phase } = this.#log;
-    invariant(phase !== 'new' && phase !== 'opening', 'the journal is not open');
+    invariant(phase !== 'new' && phase !== 'opening' && phase !== 'read-only', 'the journal is not open');
     invariant(Number.isSafeInteger(member) && member > directoryMember, 'the member id of a replica must be a positive integer');
     invariant(Number.isSafeInteger(ordinal) && ordinal >= 0, 'an ordinal must be a non-negative integer');
     if (this.#failure !== undefined) return done(this.#failure);

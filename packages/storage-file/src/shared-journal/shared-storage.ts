@@ -1,5 +1,5 @@
 import { invariant } from '@quorate/interface';
-import type { Journal, MemberId, ReplicaStorage, SharedStorage, StoredReplica } from '@quorate/interface';
+import type { Journal, MemberId, ReplicaStorage, SharedStorage, SnapshotMeta, StoredReplica } from '@quorate/interface';
 import { FileStorage } from '../file-storage.ts';
 import type { Done } from '../io/whole-file.ts';
 import type { JournalContext } from '../journal/segment.ts';
@@ -72,15 +72,19 @@ class FileSharedStorage extends FileStorage implements SharedStorage {
     return { journal: new ReplicaJournal(journal, replica), snapshots: folders.storeOf(member) };
   }
 
+  snapshotOf(member: MemberId): SnapshotMeta | undefined {
+    return this.#openParts().journal.state.replicas.get(member)?.log.snapshot;
+  }
+
   flush(): void {
     this.parts?.journal.flush();
   }
 
   protected override createJournal(context: JournalContext): Journal {
     const journal = new SharedJournal(context, () => this.onFlushNeeded());
-    const folders = new SnapshotFolders({ ...this.#options, disk: this.snapshotDisk, onReadFailure: context.onReadFailure });
+    const folders = new SnapshotFolders({ ...context, directory: this.#options.directory, disk: this.snapshotDisk });
     this.parts = { journal, folders };
-    return new DirectoryJournal(journal, (done) => folders.open((member) => journal.state.replicas.has(member), done));
+    return new DirectoryJournal(journal, (done) => folders.open(journal.state.replicas, done));
   }
 
   protected override journalTargets(directory: string): ScrubTarget[] {

@@ -1,10 +1,15 @@
-import { isFailure } from '@quorate/interface';
+import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Failure, Host, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
+import { isCheckpointId } from '@quorate/interface/internal';
 import { inOrder } from '../io/loop.ts';
+import { listFolder } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
-import { createFileSnapshots } from '../snapshots/file-snapshots.ts';
+import { createFileSnapshots, removeOwnPartials } from '../snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from '../snapshots/file-snapshots.ts';
+import { snapshotIdOf, snapshotPath } from '../snapshots/snapshot-file.ts';
 import type { SnapshotContext } from '../snapshots/snapshot-file.ts';
+import { directoryMember } from './shared-state.ts';
+import type { ReplicaState } from './shared-state.ts';
 
 /** A snapshot that was not read to its end is closed after this time without a read. */
 const idleMs = 1_000;
@@ -19,21 +24,49 @@ export class SnapshotFolders {
   readonly #context: FolderContext;
   readonly #stores = new Map<MemberId, ReplicaSnapshots>();
 
-  constructor({ disk, host, directory, onReadFailure }: FolderContext) {
-    this.#context = { disk, host, directory, onReadFailure };
+  constructor({ disk, host, directory, onReadFailure, inventory, snapshotSuffix }: FolderContext) {
+    this.#context = { disk, host, directory, onReadFailure, inventory, snapshotSuffix };
   }
 
-  /** Finds the folders, and removes those of dropped replicas, which a crash has left behind. */
-  open(exists: (member: MemberId) => boolean, done: Done): void {
+  /** A start that takes an inventory is refused if the snapshot of any replica is missing. */
+  open(replicas: ReadonlyMap<MemberId, ReplicaState>, done: Done): void {
+    const { inventory } = this.#context;
+    const adopt = (next: Done): void => this.#adopt(replicas, next);
+    if (inventory?.isReadOnly !== true) return adopt(done);
+    const checks = [...replicas.values()].map((replica) => (next: Done) => this.#check(replica, next));
+    inOrder([...checks, (next) => inventory.change(adopt, next)], done);
+  }
+
+  /** The other replicas would go on to write snapshots, which would be lost when the right folder is put back. */
+  #check({ member, log: { snapshot } }: ReplicaState, done: Done): void {
+    if (member === directoryMember || snapshot === undefined || isCheckpointId(snapshot.id)) return done();
+    const directory = `${this.#context.directory}/replicas/${member}`;
+    listFolder(this.#context.disk, directory, (names) => {
+      // A folder that cannot be read is damage, which fails only its own replica.
+      if (isFailure(names) || names.some((name) => snapshotIdOf(name) === snapshot.id)) return done();
+      const what = `the snapshot ${snapshotPath({ ...this.#context, directory }, snapshot.id)}, which the journal continues from, is missing`;
+      const advice = 'Put the file back, or create it empty to have only that replica replaced';
+      done(failure('E_SNAP_MISSING', `${what}. Nothing was changed. ${advice}. ${lostDataAdvice}`, 65));
+    });
+  }
+
+  /** Finds the folders, and removes what a crash has left behind: unfinished snapshots, and the folders of dropped replicas. */
+  #adopt(replicas: ReadonlyMap<MemberId, ReplicaState>, done: Done): void {
     const { disk, directory } = this.#context;
+    const adopt = (member: MemberId) => (next: Done) => {
+      this.#stores.set(member, new ReplicaSnapshots(this.#context, member, true));
+      // The replica reports a folder that cannot be used when it starts.
+      if (replicas.has(member)) return removeOwnPartials(disk, `${directory}/replicas/${member}`, member, () => next());
+      this.remove(member);
+      next();
+    };
     const find = (next: Done): void =>
       disk.list(`${directory}/replicas`, (names) => {
         if (isFailure(names)) return next(names);
-        for (const member of names.filter((name) => /^[1-9]\d{0,15}$/u.test(name)).map(Number)) {
-          this.#stores.set(member, new ReplicaSnapshots(this.#context, member, true));
-          if (!exists(member)) this.remove(member);
-        }
-        next();
+        inOrder(
+          names.filter((name) => /^[1-9]\d{0,15}$/u.test(name)).map((name) => adopt(Number(name))),
+          next,
+        );
       });
     inOrder(
       [(next) => disk.makeDirectory(`${directory}/replicas`, next), (next) => disk.syncDirectory(directory, next), find],

@@ -1,7 +1,18 @@
 import { failure, isFailure, joinCrc32 } from '@quorate/interface';
-import type { Failure, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
-import { loop } from '../io/loop.ts';
-import { blockBytes, damagedSnapshot, readTrailer } from './snapshot-file.ts';
+import type { Disk, Failure, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
+import { isOwnSnapshotId } from '@quorate/interface/internal';
+import { inOrder, loop } from '../io/loop.ts';
+import { listFolder } from '../io/whole-file.ts';
+import type { Done } from '../io/whole-file.ts';
+import {
+  blockBytes,
+  damagedSnapshot,
+  earlierSuffix,
+  readTrailer,
+  snapshotIdOf,
+  snapshotPath,
+  snapshotSuffix,
+} from './snapshot-file.ts';
 import type { SnapshotContext, SnapshotFile } from './snapshot-file.ts';
 import { openSnapshotWriter } from './snapshot-writer.ts';
 
@@ -10,15 +21,28 @@ export interface FileSnapshotStore extends SnapshotStore {
   close(): void;
 }
 
-/** Creates a store that keeps each snapshot in a file `ID.snap`. An unfinished snapshot is called `ID.partial`. */
+/** Creates a store that keeps each snapshot in a file `ID.snapshot`. An unfinished snapshot is called `ID.partial`. */
 export function createFileSnapshots(context: SnapshotContext): FileSnapshotStore {
   return new FileSnapshots(context);
+}
+
+/** Removes the unfinished snapshots that a member was taking when it stopped. Only a download can be resumed. */
+export function removeOwnPartials(disk: Disk, directory: string, member: MemberId, done: Done): void {
+  listFolder(disk, directory, (names) => {
+    if (isFailure(names)) return done(names);
+    const own = names.filter((name) => name.endsWith('.partial') && isOwnSnapshotId(name, member));
+    inOrder(
+      own.map((name) => (next: Done) => disk.remove(`${directory}/${name}`, next)),
+      done,
+    );
+  });
 }
 
 class FileSnapshots implements FileSnapshotStore {
   readonly #context: SnapshotContext;
   /** The ids of snapshots that this process is writing. */
   readonly #writing = new Set<string>();
+  #progress: 'none' | 'finished' | 'recorded' = 'none';
   /** The snapshot that was read last. It stays open, because a peer fetches it chunk by chunk. */
   #reading: { readonly file: number; readonly snapshot: SnapshotFile } | undefined;
 
@@ -28,14 +52,14 @@ class FileSnapshots implements FileSnapshotStore {
 
   list(done: (metas: readonly SnapshotMeta[] | Failure) => void): void {
     const { disk, directory } = this.#context;
-    disk.list(directory, (names) => {
+    listFolder(disk, directory, (names) => {
       if (isFailure(names)) return done(names);
       const found: SnapshotMeta[] = [];
-      const files = names.filter((name) => name.endsWith('.snap')).sort();
+      const ids = names.toSorted().flatMap((name) => snapshotIdOf(name) ?? []);
       loop((again) => {
-        const name = files.shift();
-        if (name === undefined) return done(found.sort((a, b) => b.index - a.index));
-        this.#open(name.slice(0, -5), (opened) => {
+        const id = ids.shift();
+        if (id === undefined) return done(found.sort((a, b) => b.index - a.index));
+        this.#open(id, (opened) => {
           // A file that is damaged or has a newer format is left out of the list. If the journal refers to it, the replica
           // notices that it is missing, and learns the cause by trying to read it.
           if (!isFailure(opened)) {
@@ -51,9 +75,12 @@ class FileSnapshots implements FileSnapshotStore {
   writer(meta: SnapshotMeta, resume: boolean, done: (writer: SnapshotWriter | Failure) => void): void {
     if (!isSafe(meta.id)) return done(badId(meta.id));
     this.#writing.add(meta.id);
+    if (resume) this.#removePartials();
     const ended = (finished: boolean): void => {
       this.#writing.delete(meta.id);
-      if (finished) this.#removePartials();
+      if (!finished) return;
+      if (this.#progress === 'none') this.#progress = 'finished';
+      this.#removePartials();
     };
     openSnapshotWriter(this.#context, { meta, resume, ended }, (writer) => {
       if (isFailure(writer)) this.#writing.delete(meta.id);
@@ -63,9 +90,8 @@ class FileSnapshots implements FileSnapshotStore {
 
   read(id: string, offset: number, maxBytes: number, read: (chunk: Uint8Array | Failure, checksum?: number) => void): void {
     if (!isSafe(id)) return read(badId(id));
-    const { directory, onReadFailure } = this.#context;
     const done: typeof read = (chunk, checksum) => {
-      if (isFailure(chunk)) onReadFailure?.(`${directory}/${id}.snap`, chunk);
+      if (isFailure(chunk)) this.#context.onReadFailure?.(snapshotPath(this.#context, id), chunk);
       read(chunk, checksum);
     };
     if (this.#reading?.snapshot.meta.id === id) return this.#readBlocks(this.#reading, { offset, maxBytes }, done);
@@ -79,12 +105,17 @@ class FileSnapshots implements FileSnapshotStore {
 
   removeAllBut(ids: readonly string[]): void {
     const { disk, directory } = this.#context;
+    // The journal has just marked a snapshot. After any later mark, an older journal shows itself by needing a file that is gone.
+    if (this.#progress === 'finished') {
+      this.#progress = 'recorded';
+      this.#context.inventory?.recordProgress();
+    }
     const reading = this.#reading?.snapshot.meta.id;
     if (reading !== undefined && !ids.includes(reading)) this.#stopReading();
     disk.list(directory, (names) => {
       if (isFailure(names)) return;
       for (const name of names) {
-        const id = name.endsWith('.snap') ? name.slice(0, -5) : undefined;
+        const id = snapshotIdOf(name);
         if (id !== undefined && !ids.includes(id)) disk.remove(`${directory}/${name}`, () => undefined);
       }
     });
@@ -94,7 +125,7 @@ class FileSnapshots implements FileSnapshotStore {
     this.#stopReading();
   }
 
-  /** Removes unfinished snapshots when another one is finished. Until then they survive a restart, so that they can be resumed. */
+  /** Removes unfinished snapshots when another is finished or downloaded. Until then they survive a restart, so that they can be resumed. */
   #removePartials(): void {
     const { disk, directory } = this.#context;
     disk.list(directory, (names) => {
@@ -107,8 +138,17 @@ class FileSnapshots implements FileSnapshotStore {
   }
 
   #open(id: string, done: (opened: { file: number; snapshot: SnapshotFile } | Failure) => void): void {
-    const { disk, directory } = this.#context;
-    const path = `${directory}/${id}.snap`;
+    const path = snapshotPath(this.#context, id);
+    const isMissing = (opened: unknown): boolean => isFailure(opened) && opened.code === 'E_DISK_MISSING';
+    this.#openFile(path, (opened) => {
+      if (!isMissing(opened)) return done(opened);
+      const otherSuffix = path.endsWith(earlierSuffix) ? snapshotSuffix : earlierSuffix;
+      this.#openFile(`${this.#context.directory}/${id}${otherSuffix}`, (other) => done(isMissing(other) ? opened : other));
+    });
+  }
+
+  #openFile(path: string, done: (opened: { file: number; snapshot: SnapshotFile } | Failure) => void): void {
+    const { disk } = this.#context;
     disk.open(path, 'read', (file) => {
       if (isFailure(file)) return done(file);
       readTrailer(disk, { file, path }, (snapshot) => {

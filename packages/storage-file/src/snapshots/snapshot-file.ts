@@ -3,6 +3,7 @@ import type { Disk, Failure, SnapshotMeta } from '@quorate/interface';
 import { padded } from '../format/batch-format.ts';
 import { decodeMeta, encodeMeta } from '../format/snapshot-meta.ts';
 import { getU64, setU64 } from '../format/u64.ts';
+import type { Inventory } from '../recovery/inventory.ts';
 
 // The format of a snapshot file: the snapshot's bytes | CRC-32 of each block of 64 KiB (u32 each) | meta as JSON | zeros to 8 | footer
 // (40).
@@ -11,8 +12,25 @@ const footerBytes = 40;
 const footerMagic = 0x4e53_5251; // "QRSN"
 const formatVersion = 1;
 
+/** The ending of a finished snapshot's file name. */
+export const snapshotSuffix = '.snapshot';
+/** The ending up to Preview 5. Jest takes such files for its own, and `jest -u` deletes them as obsolete. */
+export const earlierSuffix = '.snap';
+
+/** Returns the id in the file name of a finished snapshot, or undefined for any other file. */
+export function snapshotIdOf(name: string): string | undefined {
+  return /^(.*)\.snap(?:shot)?$/u.exec(name)?.[1];
+}
+
+/** Returns the path under which a store writes a finished snapshot. */
+export function snapshotPath(context: Pick<SnapshotContext, 'directory' | 'snapshotSuffix'>, id: string): string {
+  return `${context.directory}/${id}${context.snapshotSuffix ?? snapshotSuffix}`;
+}
+
 /** The dependencies that all parts of a snapshot store share. */
 export interface SnapshotContext {
+  readonly inventory?: Inventory | undefined;
+  readonly snapshotSuffix?: string | undefined;
   /** Is told when a reader cannot read a file. */
   readonly onReadFailure?: ((path: string, failed: Failure) => void) | undefined;
   readonly disk: Disk;

@@ -1,7 +1,7 @@
 import { failure, invariant, isFailure, joinCrc32 } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotWriter } from '@quorate/interface';
 import { inOrder, loop } from '../io/loop.ts';
-import { blockBytes, encodeTrailer } from './snapshot-file.ts';
+import { blockBytes, encodeTrailer, snapshotPath } from './snapshot-file.ts';
 import type { SnapshotContext } from './snapshot-file.ts';
 import { writeAll } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
@@ -155,7 +155,7 @@ class FileSnapshotWriter implements SnapshotWriter {
       [
         (next) => writeAll(disk, { file: this.#file, offset: this.offset, chunks: [trailer] }, next),
         (next) => disk.sync(this.#file, next),
-        (next) => disk.rename(partial, `${directory}/${id}.snap`, next),
+        (next) => disk.rename(partial, snapshotPath(this.#context, id), next),
         (next) => disk.syncDirectory(directory, next),
       ],
       (failed) => {

@@ -285,7 +285,7 @@ describe('the scrub of a member', () => {
   it('reads a snapshot to its end at the limited rate', () => {
     const { machine, storage, asked, snapshot } = member();
     snapshot(1, 600_000);
-    machine.flip('data/snapshots/snap-1.snap', 599_999);
+    machine.flip('data/snapshots/snap-1.snapshot', 599_999);
     machine.scrub(storage);
     machine.advance(1000 + (2 * 524_288) / 4096);
     expect(asked).toEqual([]);

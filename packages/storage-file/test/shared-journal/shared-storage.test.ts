@@ -169,10 +169,10 @@ describe("a replica's snapshots", () => {
       now(disk, (done) => writeSnapshot(storage.storageOf(member).snapshots, done));
     }
     now<void>(disk, (done) => storage.dropReplica(1, 3, () => done(disk.crash('kill'))));
-    const files = (): string[] => disk.paths().filter((name) => name.endsWith('.snap'));
+    const files = (): string[] => disk.paths().filter((name) => name.endsWith('.snapshot'));
     expect(files()).toHaveLength(2);
     openNode(disk, simNode(disk));
-    expect(files()).toEqual(['data/replicas/2/snap-5.snap']);
+    expect(files()).toEqual(['data/replicas/2/snap-5.snapshot']);
   });
 
   it('get a folder with the first snapshot, which goes with the replica', async () => {

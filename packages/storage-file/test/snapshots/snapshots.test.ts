@@ -58,6 +58,12 @@ describe('snapshots in files', () => {
     expect([checksumOf(1, 65_535), checksumOf(0, 70_000)]).toEqual([undefined, undefined]);
   });
 
+  it('keeps only the last of many interrupted downloads', () => {
+    const disk = new SimDisk({ random: seeded(1) });
+    for (const index of [10, 20, 30]) writer(store(disk), meta(index, 9), true).abort();
+    expect(disk.paths()).toEqual([`${directory}/snap-30.partial`]);
+  });
+
   it('resumes an unfinished one over a restart, and forgets it when another is finished', () => {
     const disk = new SimDisk({ random: seeded(1) });
     const bytes = bytesOf(150_000);
@@ -134,14 +140,14 @@ describe('snapshots in files', () => {
     const disk = new SimDisk({ random: seeded(1) });
     const bytes = bytesOf(140_000);
     keep(store(disk), 10, bytes);
-    const path = `${directory}/snap-10.snap`;
+    const path = `${directory}/snap-10.snapshot`;
     const { length } = disk.content(path);
     for (let at = 5; at < length; at += at < 139_000 ? 7_001 : 13) {
       const twin = disk.copy();
       twin.content(path)[at] = (twin.content(path)[at] ?? 0) ^ 1;
       const part = now<Uint8Array | Failure>((done) => store(twin).read('snap-10', 0, 200_000, done));
       expect(part, `offset ${at}`).toMatchObject({ failure: true, code: 'E_SNAP_DAMAGED' });
-      if (isFailure(part)) expect(part.text).toMatch(/file data\/snapshots\/snap-10\.snap, offset \d+/u);
+      if (isFailure(part)) expect(part.text).toMatch(/file data\/snapshots\/snap-10\.snapshot, offset \d+/u);
     }
     const short = disk.copy();
     short.replace(path, disk.content(path).subarray(0, 100_000));

@@ -52,7 +52,7 @@ function dropFromCache({ directory }) {
 }
 
 function reportDisk({ directory }) {
-  const name = readdirSync(directory, { recursive: true }).find((each) => each.endsWith('.snap'));
+  const name = readdirSync(directory, { recursive: true }).find((each) => each.endsWith('.snapshot'));
   const path = join(directory, name);
   const storeBytes = statSync(path).size;
   let status;
