@@ -176,6 +176,7 @@ export class Cluster {
       onFailure: ({ code, text }: Failure) => this.failed(machine, boot, `${code}: ${text}`),
       onEvent: (event: ReplicaEvent & { readonly group?: string }) => machine.boot === boot && this.heard(machine, event),
       ...machine.options,
+      ...(machine.mounted.data.isIncomplete === true && { selfRepair: false }),
     };
     const violate = (text: string): void => void (machine.boot === boot && scene.violate('true-engines', `${name} ${text}`));
     const engine = plan.engines && {

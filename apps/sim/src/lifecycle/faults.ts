@@ -8,6 +8,7 @@ import type { Cluster, Machine } from './cluster.ts';
 import { hasHealthyQuorum, hasOwnVolumes } from './health.ts';
 import { lastingKinds, parseKind, passingKinds } from './lifecycle-plan.ts';
 import type { LifecycleKind, Step } from './lifecycle-plan.ts';
+import { filesOf, MisplacedFiles, putFiles } from './misplaced-files.ts';
 import type { Operator } from './operator.ts';
 import { copyVolume, endTrouble } from './volume.ts';
 import type { Volume, Volumes } from './volume.ts';
@@ -28,6 +29,7 @@ export class Faults {
   private readonly traps = new Set<{ readonly step: Step; readonly spring: (subject: Machine | undefined) => void }>();
   private readonly tasks: Promise<unknown>[] = [];
   private readonly cuts = new Set<(from: number, to: number) => boolean>();
+  private readonly misplaced: MisplacedFiles;
   private isOver = false;
   private mayRollBack: boolean;
   private isOperatorBusy = false;
@@ -36,6 +38,7 @@ export class Faults {
     this.cluster = cluster;
     this.operator = operator;
     this.clients = clients;
+    this.misplaced = new MisplacedFiles(cluster);
     // A stale copy is noticed only by members that know better, which neither an absent founder nor a second stale copy does.
     this.mayRollBack = cluster.scene.settings.founding !== 'one-absent';
     cluster.copies.onStep = (step, subject) => {
@@ -78,7 +81,9 @@ export class Faults {
   private strike(kind: LifecycleKind, machine: Machine | undefined, forMs: number, next: () => number, step?: Step): void {
     const { scene } = this.cluster;
     if (this.isOver || machine?.state !== 'used') return;
-    if (lastingKinds.some((one) => one === kind) && !this.mayHarm(machine)) return;
+    const isLasting = kind === 'delete-files' || lastingKinds.some((one) => one === kind);
+    if (isLasting && !this.mayHarm(machine)) return;
+    if ((isLasting || kind === 'bad-boot') && this.misplaced.count > 0) return;
     scene.trace('world', 'fault', `${kind} ${machine.name} for ${forMs} ms${step === undefined ? '' : ` at ${step}`}`);
     scene.count(`fault: ${kind}`);
     if (step !== undefined) scene.count(`second fault at ${step}`);
@@ -118,6 +123,18 @@ export class Faults {
       return off;
     },
     flip: (strike) => this.flip(strike),
+    'misplace-files': ({ machine, next }) => this.misplaced.strike(machine, next),
+    'delete-files': ({ machine, next }) => {
+      const { data } = machine.mounted;
+      const prefix = pick(
+        ['data/snapshots/', 'data/identity', ...(this.cluster.setup.onNodes ? ['data/replicas/'] : [])],
+        next(),
+      );
+      if (machine.program === undefined || filesOf(data.medium, prefix).size === 0) return;
+      this.cluster.stop(machine, 'powerOff', this.cluster.scene.timeouts(0.5));
+      putFiles(data.medium, prefix, new Map());
+      this.noteDamage(machine, data);
+    },
     wipe: ({ machine, next }) => {
       if (hasOwnVolumes(machine)) machine.own = undefined;
       this.cluster.mount(machine, this.partOf(machine, this.cluster.scene.newVolumes(), next));
@@ -224,6 +241,10 @@ export class Faults {
       if (flipped === undefined) return;
       scene.trace(machine.name, 'flipped', `${flipped.path} at ${flipped.offset}`);
     }
+    this.noteDamage(machine, volume);
+  }
+
+  private noteDamage(machine: Machine, volume: Volume): void {
     machine.isDamaged = volume.wasDamaged = true;
     // A swapped volume takes its damage back to its owner.
     for (const owner of this.cluster.machines)

@@ -18,6 +18,7 @@ const situations = [
   'protocol changed',
   'protocol changed without a member',
   'new era entered with a snapshot',
+  'started with misplaced files',
 ] as const;
 
 /** A coverage point of the lifecycle workloads. The names are keys of JSON reports, so they must not change. */

@@ -14,15 +14,19 @@ export const passingKinds = ['crash', 'restart', 'pause', 'isolate', 'one-way', 
 export const lastingKinds = ['flip', 'wipe', 'unmount', 'stale', 'swap', 'lose', 'hang', 'fill'] as const;
 const operatorKinds = ['add', 'add-absent', 'remove', 'replace', 'back-up'] as const;
 
+/** Files of a data directory are away for one start, or for good. */
+const fileKinds = ['misplace-files', 'delete-files'] as const;
+
 export const lifecycleKinds: readonly LifecycleKind[] = [
   ...passingKinds,
   ...lastingKinds,
   'bad-boot',
   ...operatorKinds,
   'change-protocol',
+  ...fileKinds,
 ];
 export type LifecycleKind =
-  | (typeof passingKinds | typeof lastingKinds | typeof operatorKinds)[number]
+  | (typeof passingKinds | typeof lastingKinds | typeof operatorKinds | typeof fileKinds)[number]
   | 'bad-boot'
   | 'change-protocol';
 
@@ -99,5 +103,6 @@ function drawActions(
       add(`${pick([...secondFaults, ...passingKinds, 'back-up', 'add'], next())} at ${pick(protocolSteps, next())}`, atMs);
     add(next() < 0.8 ? 'change-protocol' : `change-protocol at ${pick(steps, next())}`, atMs);
   }
+  for (const kind of fileKinds) if (next() < 0.4) add(kind, (0.2 + 0.8 * next()) * chaosMs);
   return actions.toSorted((a, b) => a.atMs - b.atMs);
 }

@@ -13,6 +13,8 @@ export interface Volume {
   records?: { readonly owner: string; readonly disk: ModelDisk; isCorrupt?: boolean } | undefined;
   /** True once a bit has been flipped, or the volume has recorded such damage to its engine. */
   wasDamaged?: boolean;
+  /** True while an operator has taken files away that will come back, and has turned self-repair off. */
+  isIncomplete?: boolean;
   /** The id with which a member of the original cluster has last linked to another on this volume. */
   lastId?: number;
   /** The last new id that the volume was given, even if no peer has met that member. */

@@ -4,9 +4,15 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { simProgram } from '../../src/cli/sim-program.ts';
 import { lifecyclePlan } from '../../src/lifecycle/lifecycle-plan.ts';
+import type { ClusterSetup } from '../../src/lifecycle/cluster.ts';
+import { runLifecycle } from '../../src/lifecycle/run-lifecycle.ts';
+import { protocolNamed } from '../../src/protocols.ts';
 import { FakeIo } from '../fixtures/fake-io.ts';
 import { inlineExecutor } from '../fixtures/inline-executor.ts';
 import { runLifecycleSeeds } from '../fixtures/lifecycle-seeds.ts';
+
+// A seed keeps the faults with which it was found.
+const [fileFaults, laterFaults] = [/-files/u, /-files|change-protocol|seal|new-era/u];
 
 // The mutants `sim-lifecycle-*` undo the rule that each of these seeds needs.
 test.each([
@@ -14,15 +20,15 @@ test.each([
   ['a repair does not wait for a member that never starts', 'multi-paxos', [8, 36], 'pending change shown'],
   ['a standby replaces a member that dies in its repair', 'zab', [117], 'standby took a vote'],
 ])('%s', { timeout: 120_000 }, async (_, protocol, seeds, mark) => {
-  expect(await runLifecycleSeeds(protocol, 'lifecycle', seeds, false)).toContain(mark);
+  expect(await runLifecycleSeeds(protocol, 'lifecycle', seeds, laterFaults)).toContain(mark);
 });
 
 test('a joining member says that nobody answers', { timeout: 120_000 }, async () => {
-  expect(await runLifecycleSeeds('raft', 'lifecycle', [320], false)).toContain('waited without a quorum, and said so');
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [320], laterFaults)).toContain('waited without a quorum, and said so');
 });
 
 test('an empty member whose listed peers are gone returns through its advice', { timeout: 120_000 }, async () => {
-  expect(await runLifecycleSeeds('zab', 'lifecycle', [40_190])).toContain('operator mounted the right volume');
+  expect(await runLifecycleSeeds('zab', 'lifecycle', [40_190], fileFaults)).toContain('operator mounted the right volume');
 });
 
 test.each([
@@ -31,27 +37,43 @@ test.each([
   ['the volume of a removed id that no peer has met gets advice', 'zab', 70_091, 'waited beside a quorum, and gave advice'],
   ['a member that has just got its vote says why it waits', 'multi-paxos', 40_238, 'waited without a quorum, and said so'],
 ])('%s', { timeout: 120_000 }, async (_, protocol, seed, mark) => {
-  expect(await runLifecycleSeeds(protocol, 'lifecycle', [seed])).toContain(mark);
+  expect(await runLifecycleSeeds(protocol, 'lifecycle', [seed], fileFaults)).toContain(mark);
 });
 
 test('members change their protocol under faults', { timeout: 120_000 }, async () => {
   const marks = ['protocol changed', 'second fault at seal', 'new era entered with a snapshot'];
-  expect(await runLifecycleSeeds('raft', 'lifecycle', [4, 5, 6, 7, 9, 10])).toEqual(expect.arrayContaining(marks));
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [4, 5, 6, 7, 9, 10], fileFaults)).toEqual(expect.arrayContaining(marks));
 });
 
+test.each([true, false])(
+  'a start without its files is found out unless it takes an inventory (%s)',
+  async (takesInventory) => {
+    const open: ClusterSetup['open'] = (launch, _, usual) => {
+      if (!takesInventory) Object.assign((launch.options as { storage: object }).storage, { allowWrites: undefined });
+      return usual(launch);
+    };
+    const nodeActions = [1, 2, 3, 4].map((id) => ({ id, atMs: 5000 * id, kind: 'misplace-files', forMs: 0 }));
+    const setup = { protocol: protocolNamed('raft') ?? expect.unreachable(), onNodes: false, open };
+    const { report } = await runLifecycle(setup, { ...lifecyclePlan(1, 20, false), nodeActions });
+    expect(report.marks['started with misplaced files']).toBeGreaterThan(0);
+    expect(report.violations.map(({ invariant }) => invariant)).toEqual(takesInventory ? [] : ['copies-kept']);
+  },
+  120_000,
+);
+
 test('nodes repair themselves', { timeout: 120_000 }, async () => {
-  expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [155])).toContain('old data set aside');
+  expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [155], fileFaults)).toContain('old data set aside');
 });
 
 test('a group moves to a repaired node while it has a replica on the predecessor', { timeout: 120_000 }, async () => {
-  expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [40_062])).toContain('second fault at new-id');
+  expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [40_062], fileFaults)).toContain('second fault at new-id');
 });
 
 test.each([
   ['is wiped after its damage was recorded', 'zab', 30_053, 'old data set aside'],
   ['is damaged on another machine', 'multi-paxos', 30_075, 'fault: swap'],
 ])('the checks follow a volume that %s', { timeout: 120_000 }, async (_, protocol, seed, mark) => {
-  expect(await runLifecycleSeeds(protocol, 'lifecycle-nodes', [seed])).toContain(mark);
+  expect(await runLifecycleSeeds(protocol, 'lifecycle-nodes', [seed], fileFaults)).toContain(mark);
 });
 
 describe('the command', { timeout: 120_000 }, () => {
