@@ -61,6 +61,10 @@ test.each([true, false])(
   120_000,
 );
 
+test('an added member that has lost only its identity file repairs itself', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [810_020])).toContain('fault: delete-files');
+});
+
 test('nodes repair themselves', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [155], fileFaults)).toContain('old data set aside');
 });

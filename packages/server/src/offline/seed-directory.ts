@@ -100,10 +100,10 @@ export async function seedMember({ storage, core, name, token, cluster }: SeedTa
   const self = genesis.members.find((info) => info.name === name)?.id;
   if (self === undefined) return failure('E_CLUSTER', `--initial-cluster has no member called ${name}. Correct --name.`, 78);
   const stored = unsupported('a restore', storage) ?? (await readStored(storage, nodeChecks));
-  if (isFailure(stored)) return stored;
-  const location = stored.directory ?? 'the storage';
+  if (isFailure(stored) && stored.code !== 'E_IDENTITY_MISSING') return stored;
+  const location = isFailure(stored) ? 'the directory' : (stored.directory ?? 'the storage');
   const taken = failure('E_DATA_DIR', `${location} is not empty, and a restore never overwrites data. Use an empty one.`, 78);
-  if (stored.owner !== undefined) return taken;
+  if (isFailure(stored) || stored.owner !== undefined) return taken;
   const { protocol, formatVersion } = core;
   const clusterId = clusterIdOf(
     JSON.stringify([token, seed.fingerprint, protocol, initialSnapshotMark(core, genesis).base.epoch]),

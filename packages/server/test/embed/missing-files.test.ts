@@ -59,7 +59,7 @@ test.each([
   const before = checksums();
   await expect(open()).rejects.toMatchObject({ code });
   await expect(open({ forceNewCluster: true })).rejects.toMatchObject({
-    code: names.includes('identity') ? 'E_CLUSTER_STATE' : code,
+    code,
   });
   expect(await examineDirectory(at(), { service: '', stateMachine: plainMachine(state) }, () => 'sound')).toMatchObject({ code });
   expect(checksums()).toEqual(before);
@@ -74,7 +74,8 @@ test('a journal from before the first snapshot does not cost that snapshot', asy
   await expect(open()).rejects.toThrow(/journal ends at batch/u);
 });
 
-test('a new member starts on an empty volume for its journal', async () => {
+test('a new member starts beside the empty folders of a volume or a repair', async () => {
+  mkdirSync(at('replicas/7'), { recursive: true });
   mkdirSync(at('journal/lost+found'), { recursive: true });
   expect(await run()).toBe(1);
 });

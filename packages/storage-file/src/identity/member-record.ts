@@ -5,6 +5,7 @@ import { decodeOwner } from './identity-file.ts';
 import { inOrder } from '../io/loop.ts';
 import { readFile, replaceFile, writeNew } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
+import { checkUnused } from '../recovery/inventory.ts';
 
 /** A data directory on a disk. */
 interface Location {
@@ -33,7 +34,10 @@ export function readMember(
       read(genesisName, (bytes) => {
         const genesis = bytes === undefined || isFailure(bytes) ? undefined : decodeGenesis(bytes, disk.crc32);
         const damage = bytes !== undefined && !isFailure(bytes) && genesis === undefined && ({ isGenesisDamaged: true } as const);
-        done({ owner, genesis, ...damage, marks: allMarks.filter((mark) => names.includes(mark)), directory });
+        const member = { owner, genesis, ...damage, marks: allMarks.filter((mark) => names.includes(mark)), directory };
+        // A member that is taken for new would ask to join. The error of an unfinished restore has the better advice.
+        if (owner !== undefined || names.length === 0 || names.includes('restoring')) return done(member);
+        checkUnused({ disk, directory }, (used) => done(used?.code === 'E_IDENTITY_MISSING' ? used : member));
       });
     });
   });

@@ -1,9 +1,9 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { failure, isFailure } from '@quorate/interface';
 import type { Disk, ExpectedIdentity, Failure, Identity } from '@quorate/interface';
 import { inOrder } from '../io/loop.ts';
 import { readFile } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
-import { findUsedFile } from '../recovery/inventory.ts';
+import { checkUnused } from '../recovery/inventory.ts';
 import { checkIdentity, newIdentity, newLayout, storedLayout } from './identity-file.ts';
 import type { Layout } from './identity-file.ts';
 
@@ -41,15 +41,7 @@ export function nextIdentity(
       });
     }
     if (bytes.code !== 'E_DISK_MISSING') return done(bytes);
-    // Data without an identity is refused: it may belong to any member, and that member may have voted.
-    findUsedFile(location, ['journal', 'snapshots', 'replicas'], (used) => {
-      if (used === undefined) done({ identity: newIdentity(expected), layout });
-      else if (isFailure(used)) done(used);
-      else
-        done(
-          failure('E_IDENTITY_MISSING', `the identity file ${path} is missing although there is ${used}. ${lostDataAdvice}`, 65),
-        );
-    });
+    checkUnused(location, (used) => done(used ?? { identity: newIdentity(expected), layout }));
   });
 }
 

@@ -77,7 +77,7 @@ export class Inventory {
       return done(stale(`the identity file ${directory}/identity is older than the journal`));
     if (segments.length > 0) return this.change(repair, done);
     // Earlier releases record no batches, but they too create the first segment before any of these files.
-    findUsedFile(this.#setup, ['snapshots', 'replicas'], (used) => {
+    findUsedFile(this.#setup, (used) => {
       if (used === undefined) this.change(repair, done);
       else done(isFailure(used) ? used : stale(`${journal}, but ${used} shows that this member has run`));
     });
@@ -100,26 +100,31 @@ export class Inventory {
   }
 }
 
-/** Passes the path of a file that only a member which has run can have left: `lives`, or a file in one of the folders. */
-export function findUsedFile(
-  { disk, directory }: Location,
-  folders: readonly string[],
-  done: (path: string | undefined | Failure) => void,
-): void {
-  disk.list(directory, (names) => {
-    if (isFailure(names)) return done(names);
-    const search = (folder: string) => (next: Done) =>
-      listFolder(disk, `${directory}/${folder}`, (files) => {
-        if (isFailure(files)) return next(files);
-        // A folder that is a volume of its own has entries such as `lost+found`.
-        const used = files.toSorted().find((name) => /^(?:clean|\d+)$|\.(?:seg|snap|snapshot)$/u.test(name));
-        if (used === undefined) next();
-        else done(`${directory}/${folder}/${used}`);
-      });
-    inOrder(folders.filter((folder) => names.includes(folder)).map(search), (failed) =>
-      done(failed ?? (names.includes('lives') ? `${directory}/lives` : undefined)),
-    );
+/** Fails if a directory without an identity has data. The data may belong to any member, and that member may have voted. */
+export function checkUnused(location: Location, done: Done): void {
+  findUsedFile(location, (used) => {
+    if (typeof used !== 'string') return done(used);
+    const what = `the identity file ${location.directory}/identity is missing although there is ${used}`;
+    done(failure('E_IDENTITY_MISSING', `${what}. ${lostDataAdvice}`, 65));
   });
+}
+
+/** Passes the path of a file that only a member which has run can have left. Empty folders, or a volume's `lost+found`, prove nothing. */
+function findUsedFile({ disk, directory }: Location, done: (path: string | undefined | Failure) => void): void {
+  const search =
+    (folder: string, files: RegExp, folders: RegExp) =>
+    (next: Done): void =>
+      listFolder(disk, folder, (names) => {
+        if (isFailure(names)) return next(names);
+        const used = names.toSorted().find((name) => files.test(name));
+        if (used !== undefined) return done(`${folder}/${used}`);
+        const inner = names.filter((name) => folders.test(name));
+        inOrder(
+          inner.map((name) => search(`${folder}/${name}`, /\.(?:seg|snap|snapshot)$/u, /^\d+$/u)),
+          next,
+        );
+      });
+  search(directory, /^lives$/u, /^(?:journal|snapshots|replicas)$/u)(done);
 }
 
 /** A volume that is not mounted looks the same, so this is the code for which self-repair needs its opt-in. */
