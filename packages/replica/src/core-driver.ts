@@ -1,4 +1,13 @@
-import { type Core, type Effects, isFailure, payloadBytes, type RoleChange, type WriteNumber } from '@quorate/interface';
+import {
+  type Config,
+  type Core,
+  type Effects,
+  isFailure,
+  payloadBytes,
+  type MemberId,
+  type RoleChange,
+  type WriteNumber,
+} from '@quorate/interface';
 import type { Apply } from './apply/apply.ts';
 import type { ClusterClock } from './commands/cluster-clock.ts';
 import type { DrainingLink } from './commands/draining-link.ts';
@@ -41,6 +50,7 @@ export class CoreDriver<M> {
   /** The latest write that was reported to the core as durable. */
   private reportedDurable: WriteNumber = 0;
   private deadlineMs = Number.POSITIVE_INFINITY;
+  private lastLeader: { readonly id: MemberId; readonly config: Config } | undefined;
 
   constructor(parts: DriverParts<M>) {
     this.parts = parts;
@@ -177,8 +187,15 @@ export class CoreDriver<M> {
     }
     if (isSettled && !(wasSettled && sameEpoch)) tenures.begin();
     if (before?.leader !== role.leader || !sameEpoch) proposals.lost((done) => reads.confirm(done));
-    if (role.leader !== undefined && role.leader !== before?.leader) member.counters.leaderChanges += 1;
+    if (role.leader !== undefined && role.leader !== before?.leader) this.countLeader(role.leader);
     member.request();
     member.emit({ type: 'role', role });
+  }
+
+  /** A Multi-Paxos leader takes a new ballot for each configuration, which is no change of leader to an operator. */
+  private countLeader(id: MemberId): void {
+    const { counters, roster } = this.parts.member;
+    if (id !== this.lastLeader?.id || roster.config === this.lastLeader.config) counters.leaderChanges += 1;
+    this.lastLeader = { id, config: roster.config };
   }
 }
