@@ -8,6 +8,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} is down. Check its log.'
+      # A member that its supervisor restarts at once is never down for long.
+      - alert: QuorateMemberRestarting
+        expr: changes(process_start_time_seconds{job=~"quorate.*"}[15m]) > 4
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} keeps restarting. Check its log, and whether it runs out of memory.'
       - alert: QuorateNoMajority
         expr: 2 * sum by (job) (up{job=~"quorate.*"}) <= count by (job) (up{job=~"quorate.*"})
         for: 1m
@@ -28,8 +34,11 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} is not connected to all running members. Check the network and the certificates.'
+      # Under Multi-Paxos, a membership change also changes the epoch.
       - alert: QuorateLeaderChanges
-        expr: max by (job) (changes(quorate_epoch[15m])) > 4
+        expr: |
+          max by (job) (changes(quorate_epoch[15m]) > 4 unless changes(quorate_leader_changes_total[15m]) <= 4
+            or changes(quorate_node_directory_leader_changes_total[15m]) > 4)
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -59,6 +68,62 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} has used more than 80 % of its space. Delete znodes, or give it more memory.'
+      # These two cover every service that has no such alert of its own.
+      - alert: QuorateStateAlmostFull
+        expr: |
+          (quorate_state_memory_used_bytes / quorate_state_memory_limit_bytes > 0.8
+              unless (quorate_kv_nospace_alarm or quorate_lock_memory_limit_bytes or quorate_node_leaders))
+            or quorate_health_state_bytes / quorate_health_state_limit_bytes > 0.8
+            or quorate_health_state_records / quorate_health_state_limit_records > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The state of {{ $labels.instance }} has reached 80 % of a limit. Delete data, or add memory if that is the limit.'
+      - alert: QuorateStateFull
+        expr: |
+          (quorate_state_memory_full == 1 unless (quorate_kv_nospace_alarm == 1 or quorate_node_is_full == 1))
+            or quorate_health_state_bytes / quorate_health_state_limit_bytes > 0.99
+            or quorate_health_state_records / quorate_health_state_limit_records > 0.99
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The state of {{ $labels.instance }} cannot grow. Delete data, or add memory if that is the limit.'
+      - alert: QuorateDiskAlmostFull
+        expr: quorate_disk_room_bytes < 256 * 2^20 or quorate_node_disk_room_bytes < 256 * 2^20
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} has less than 256 MiB of room. Delete data, or free some space.'
+      - alert: QuorateDiskFull
+        expr: quorate_disk_full == 1 or quorate_node_disk_full == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} is full, so it refuses growth. Delete data, or free some space.'
+      - alert: QuorateSnapshotsFailing
+        expr: increase(quorate_snapshots_failed_total[15m]) > 0 or increase(quorate_node_snapshots_failed_total[15m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'Snapshots fail on {{ $labels.instance }}, so its journal cannot shrink. Its log names the cause.'
+      - alert: QuorateCertificateExpiring
+        expr: quorate_certificate_expiring == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'A {{ $labels.use }} certificate of {{ $labels.instance }} expires soon. Renew the one that its log names.'
+      - alert: QuorateCertificateExpiryImminent
+        expr: |
+          quorate_certificate_expiry_timestamp_seconds - time() < 3 * 86400 and quorate_certificate_expiring == 1
+            or quorate_certificate_expiry_timestamp_seconds < time()
+        labels: { severity: critical }
+        annotations:
+          summary: 'A {{ $labels.use }} certificate of {{ $labels.instance }} has expired, or will within three days. Renew it now.'
+      - alert: QuorateRedisConflict
+        expr: max by (job) (quorate_health_redis_groups_in_conflict) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'A Redis group of {{ $labels.job }} has a conflict. Decide it with SENTINEL RESOLVE.'
       - alert: QuorateMemoryHigh
         expr: process_resident_memory_bytes / quorate_memory_limit_bytes > 0.9
         for: 5m
@@ -115,8 +180,11 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The engine of {{ $labels.instance }} is damaged, and has not been replaced. Its log says what to do.'
+      # Damage that is found before the first scrape of a process shows as no increase.
       - alert: QuorateDamageFound
-        expr: increase(quorate_damage_found_total[1h]) > 0 or increase(quorate_node_damage_found_total[1h]) > 0
+        expr: |
+          increase(quorate_damage_found_total[1h]) > 0 or increase(quorate_node_damage_found_total[1h]) > 0
+            or (quorate_damage_found_total or quorate_node_damage_found_total) > 0 and time() - process_start_time_seconds < 3600
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} has found damaged data. Its log says whether that was repaired. Check its disk.'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import { descriptorCounts, type ServiceContext, type ServiceDefinition } from '@quorate/server/service';
-import { requestTimeoutOf } from '@quorate/server/internal';
+import { requestTimeoutOf, watchCertificates } from '@quorate/server/internal';
 import { startAgent, type Agent } from './agent/start-agent.ts';
 import { DeadlineFile } from './checks/deadline-file.ts';
 import { probe } from './checks/probe.ts';
@@ -85,6 +85,7 @@ function runningMember(
   };
   const deadlines = flags.storage === 'file' ? new DeadlineFile(flags.dataDir, (text) => logger.warn(text)) : undefined;
   const tls = settings.redisTls?.((text) => logger.warn(text));
+  watchCertificates(replica, 'redis', tls?.listCertificates);
   const agent = startAgent(member, probe, (address, onClose) => dialRedis(address, onClose, tls), deadlines);
   const stop = (): void => {
     agent.stop();

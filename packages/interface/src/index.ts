@@ -112,6 +112,7 @@ export type {
   MessageCodec,
   Transport,
   TransportExposure,
+  CertificateValidity,
   TransportFailure,
   TransportHandlers,
   TransportPeer,

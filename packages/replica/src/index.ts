@@ -19,6 +19,7 @@ export type { AnswerStream } from './reads/answer-stream.ts';
 export { clientLinkBounds, defaultReplicaLimits, linkBounds } from './replica-limits.ts';
 export type { LinkBounds, ReplicaLimits } from './replica-limits.ts';
 export type {
+  CertificateStatus,
   EngineStatus,
   LinkStatus,
   LinkProblem,

@@ -1,8 +1,9 @@
-import { argumentError, checkBytes, checkCallback, checkMilliseconds, describeValue } from '@quorate/interface';
+import { argumentError, checkBytes, checkCallback, checkMilliseconds, describeValue, invariant } from '@quorate/interface';
 import type { Failure, MemberId } from '@quorate/interface';
 import { assemble, type MemberParts } from './assemble.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { envelopeKinds } from './apply/envelope.ts';
+import { entriesBetween } from './eras/era.ts';
 import type { Feature } from './features/feature-table.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import { checkedRequest } from './membership/request-check.ts';
@@ -18,6 +19,8 @@ import type { Done, EventListener, LeaderMove, LeaderMoved, Replica, StopOptions
 export class MemberRuntime<M> implements Replica {
   readonly parts: MemberParts<M>;
   readonly hooks: ReplicaHooks;
+  /** Supplies `status().certificates`, if the platform watches them. */
+  certificates: { status(): Pick<ReplicaStatus, 'certificates'> } | undefined;
 
   constructor(options: ResolvedOptions<M>) {
     this.parts = assemble(options);
@@ -169,7 +172,7 @@ export class MemberRuntime<M> implements Replica {
       inFlightBytes: proposals.waiters.bytes,
       waiting: proposals.waiters.waiting,
       reads: reads.pending,
-      unapplied: apply.unapplied,
+      unapplied: entriesBetween(apply.applied, apply.applied + apply.unapplied),
       clientLinks: clientServer?.linked ?? 0,
       gatedBytes: links.outbox.maxGatedBytes,
     };
@@ -210,6 +213,7 @@ export class MemberRuntime<M> implements Replica {
       ...this.parts.versions.status(),
       ...this.parts.features.status(),
       ...member.memory.status(),
+      ...this.certificates?.status(),
       ...(member.options.repairs && { repairs: member.options.repairs.status() }),
       ...(pendingChanges.length > 0 && { pendingChanges }),
       differing: this.parts.comparison.differing,
@@ -230,4 +234,16 @@ export class MemberRuntime<M> implements Replica {
       messagesOut: this.parts.links.messagesOut(),
     };
   }
+}
+
+/** Creates the source of a replica's `status().certificates`. Its warnings become `log` events until the replica stops. */
+export function reportCertificates<Source extends MemberRuntime<unknown>['certificates']>(
+  replica: Replica,
+  create: (warn: (text: string) => void) => Source,
+): Source {
+  invariant(replica instanceof MemberRuntime, 'only a replica from createReplica reports certificates');
+  const { member } = replica.parts;
+  const source = create((text) => void (member.alive && member.log('warn', text)));
+  replica.certificates = source;
+  return source;
 }

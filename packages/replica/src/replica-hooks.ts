@@ -58,6 +58,8 @@ export interface ReplicaHooks {
   readonly disk?: {
     /** True while the disk has no room for the next snapshot, so that the state must not grow. */
     readonly isFull: boolean;
+    /** The free space that the next snapshot would leave, or Infinity if that is unknown. */
+    readonly roomBytes?: number;
     /** True if the last snapshot has failed. */
     readonly isFailing: boolean;
     /** The size of the largest command that the journal of a node's replica has room for. Infinity unless its snapshots fail. */

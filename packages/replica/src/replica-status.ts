@@ -1,4 +1,5 @@
 import type {
+  CertificateValidity,
   Config,
   CoreStatus,
   Identity,
@@ -91,6 +92,8 @@ export interface ReplicaStatus {
    * state refuses to grow with `E_QUOTA`. Absent unless `@quorate/server` runs the member.
    */
   readonly memory?: { readonly usedBytes: number; readonly limitBytes: number; readonly isFull: boolean };
+  /** For each use of TLS, the own certificate and the authority to renew first. Absent without TLS, or unless `@quorate/server` runs the member. */
+  readonly certificates?: readonly CertificateStatus[];
   readonly queues: ReplicaQueues;
   readonly snapshot: SnapshotProgress;
   readonly journal: Readonly<Record<string, number | string>>;
@@ -101,6 +104,14 @@ export interface ReplicaStatus {
   readonly messagesOut: Readonly<Record<string, number>>;
   /** The number of reads served since the process started, by method. */
   readonly readsServed?: Readonly<Partial<Record<ReadReport['method'], number>>>;
+}
+
+/** A certificate that new connections depend on. */
+export interface CertificateStatus extends CertificateValidity {
+  /** `peer`, `client`, or a service's own use of TLS, such as `redis`. */
+  readonly use: string;
+  /** True from 30 days before the expiry, or 90 days for an authority, but not before the last quarter of the certificate's life. */
+  readonly isExpiring: boolean;
 }
 
 /** The engine of a state on disk. */
@@ -234,6 +245,7 @@ export interface ReplicaCounters {
   linksRefused: number;
   snapshotsTaken: number;
   snapshotsReceived: number;
+  snapshotsFailed?: number;
   /** The passes that the scrub has completed, and the bytes that they have read. */
   scrubPasses?: number;
   scrubBytes?: number;
@@ -271,6 +283,7 @@ export function newCounters(): Required<ReplicaCounters> {
     linksRefused: 0,
     snapshotsTaken: 0,
     snapshotsReceived: 0,
+    snapshotsFailed: 0,
     scrubPasses: 0,
     scrubBytes: 0,
     damageFound: 0,

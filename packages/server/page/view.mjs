@@ -45,19 +45,29 @@ export function keepRefreshing(load, show, { whileHidden = false } = {}) {
 
 /** Fills the heading and the verdict from `status.json`. `alarms` are the service's own problems, as sentences. */
 export function showCluster(
-  { name, protocol, clusterId, health, leader, members, pendingChanges = [] },
+  { name, protocol, clusterId, health, leader, members, pendingChanges = [], certificates },
   { alarms = [], waiting = 'Requests' } = {},
 ) {
   fill('name', [name]);
   fill('cluster', [`${protocols[protocol] ?? protocol ?? 'Protocol'} · cluster ${clusterId}`]);
   const missing = members.filter(({ isLinked }) => !isLinked).map((member) => member.name);
   const links = missing.length > 0 ? [`This member has no link to ${missing.join(', ')}.`] : [];
-  const problems = [...alarms, ...links, ...pendingChanges.map(describeChange)];
+  const problems = [...alarms, ...links, ...pendingChanges.map(describeChange), ...certificateProblems(certificates)];
   if (typeof leader !== 'string')
     showVerdict('No leader', [`${waiting} wait until a majority of the voters has elected a leader.`, ...problems]);
   else if (!health.healthy) showVerdict('Not ready', [health.reason, ...problems]);
   else if (alarms.length > 0) showVerdict('Alarm', problems);
   else showVerdict(problems.length > 0 ? 'Degraded' : 'Healthy', problems);
+}
+
+/** Describes those `certificates` of `status.json` that expire soon, or have expired. */
+export function certificateProblems(certificates = []) {
+  return certificates
+    .filter(({ isExpiring }) => isExpiring)
+    .map(
+      ({ subject, file, expiresAtMs }) =>
+        `The certificate "${subject}" in ${file} is valid only until ${new Date(expiresAtMs).toLocaleString()}.`,
+    );
 }
 
 function describeChange({ kind, name, sinceMs, waitsFor }) {

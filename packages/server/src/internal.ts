@@ -4,6 +4,7 @@ export { routeTable, type FoundPath } from './api/route-table.ts';
 export { connectionFlags, fileFlag, readEndpoint } from './cli/connection-flags.ts';
 export { sendError, sendJson } from './http/bodies.ts';
 export { deferSignals, endBy, onInterruption } from './offline/interruption.ts';
+export { watchCertificates } from './observability/certificate-watch.ts';
 export { spareMemory, stateLimit } from './service/state-memory.ts';
 export { refuseRequest } from './http/refuse-request.ts';
 export { protocolOptionsFlag, readProtocolOptions } from './flags/part-flags.ts';

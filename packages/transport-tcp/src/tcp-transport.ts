@@ -37,11 +37,7 @@ export function tcpTransport(options: Partial<TcpOptions> = {}): TcpTransport {
   const { listen, connectTimeoutMs: handshakeMs, maxInbound: maxHandshakes } = resolved;
   if (listen.length > 0 && certificates.files.certFile === undefined)
     throw new ConsensusError('E_USAGE', 'a listener with TLS has no certificate. Set certFile and keyFile.', 'not-applied');
-  return tcpTransportOn(
-    nodeNetwork({ certificates, handshakeMs, maxHandshakes }, resolved.crc32),
-    resolved,
-    certificates.files.trustedCaFile !== undefined,
-  );
+  return tcpTransportOn(nodeNetwork({ certificates, handshakeMs, maxHandshakes }, resolved.crc32), resolved, certificates);
 }
 
 const binding = { name: 'tcpTransport', maxFrameBytes: 1_073_741_824 };
@@ -51,9 +47,13 @@ function withoutTls({ tls: _tls, ...options }: Partial<TcpOptions>): Partial<Lin
 }
 
 /** Creates the transport over any {@link Network}. */
-export function tcpTransportOn(network: Network, given: Partial<LinkOptions>, isAuthenticated = false): TcpTransport {
+export function tcpTransportOn(network: Network, given: Partial<LinkOptions>, certificates?: Certificates): TcpTransport {
   const options = resolveLinkOptions(given, binding);
   return Object.assign(linkTransport(tcpBinding(network, options), options), {
-    exposure: { listen: options.listen, isAuthenticated },
+    exposure: {
+      listen: options.listen,
+      isAuthenticated: certificates?.files.trustedCaFile !== undefined,
+      ...(certificates && { listCertificates: () => certificates.current().validities }),
+    },
   });
 }

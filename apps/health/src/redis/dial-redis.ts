@@ -5,12 +5,15 @@ import { lookup } from '../checks/lookup.ts';
 import type { Address } from '../machine/redis/group.ts';
 import { encodeResp } from '../resp/encode.ts';
 import { ReplyParser } from '../resp/parser.ts';
+import type { CertificateValidity } from '@quorate/interface';
 import { diagnoseClose } from './diagnose-close.ts';
 
 /** How a member dials Redis servers with TLS. */
 export interface RedisTls {
   /** Returns the authorities and the client certificate for a new connection. */
   readonly context: () => SecureContext;
+  /** Lists the certificates in that context. */
+  readonly listCertificates?: () => readonly CertificateValidity[];
   /** The name for which each server's certificate must be valid. Default: the dialed host. */
   readonly serverName?: string | undefined;
 }

@@ -48,7 +48,11 @@ export function readRedisTls(
     const certificates = new Certificates({ trustedCaFile, certFile, keyFile, cipherSuites, minVersion, maxVersion });
     return (warn) => {
       certificates.trouble = warn;
-      return { serverName, context: () => certificates.current().context };
+      return {
+        serverName,
+        context: () => certificates.current().context,
+        listCertificates: () => certificates.current().validities,
+      };
     };
   } catch (error) {
     return void refuse(`TLS for Redis: ${(error as Error).message.replace(/^E_\w+: /u, '')}`);

@@ -1,5 +1,6 @@
 import type { MetricSample } from '@quorate/server/service';
 import type { Agent } from '../agent/start-agent.ts';
+import { stateLimits } from '../machine/budget.ts';
 import type { HealthState } from '../machine/health-state.ts';
 import { totalsOf } from './summary.ts';
 
@@ -26,6 +27,8 @@ export function healthSamples(state: HealthState, agent: Agent): MetricSample[] 
     gauge('redis_switches', 'Completed failovers of the monitored Redis groups.', switches),
     gauge('state_records', 'Records in the state, as counted against its limit.', records),
     gauge('state_bytes', 'The size of the state, as counted against its limit.', bytes),
+    gauge('state_limit_records', 'The most records that the state may have.', stateLimits.records),
+    gauge('state_limit_bytes', 'The largest size that the state may have.', stateLimits.bytes),
   ];
 }
 

@@ -47,6 +47,7 @@ export function statusReport(service: StatusContext, { writes }: CallMeter, heal
     pendingChanges: status.pendingChanges?.map((change) => ({ ...change, id: change.id.toString(16) })),
     pendingFeatures: status.pendingFeatures,
     repairs: status.repairs,
+    certificates: status.certificates,
     store: options.machine === service.machine ? storeOf(service) : {},
   };
 }

@@ -1,5 +1,6 @@
 import { AlarmType, emptyBytes } from '@quorate/codec-protobuf/etcd';
 import type { ReplicaStatus } from '@quorate/replica';
+import { entriesBetween } from '@quorate/replica/internal';
 import { descriptorCounts } from '@quorate/server/service';
 import type { MetricSample } from '@quorate/server/service';
 import type { MemberContext } from '../api/context.ts';
@@ -29,8 +30,11 @@ function* consensusSamples({ leader, role, core, applied, queues, counters }: Re
   yield gauge('etcd_server_is_leader', 'Whether this member is the leader.', role?.role === 'leader');
   yield gauge('etcd_server_is_learner', 'Whether this member is a learner.', role?.role === 'learner');
   yield counter('etcd_server_leader_changes_seen_total', 'Leader changes that this member has seen.', counters.leaderChanges);
-  yield gauge('etcd_server_proposals_committed_total', 'Highest log index known to be committed.', core?.commit);
-  yield gauge('etcd_server_proposals_applied_total', 'Highest index applied.', applied);
+  // Dashboards take the rates of these two, so they leave out the indexes that a change of protocol skips.
+  const appliedEntries = entriesBetween(0, applied);
+  const committedEntries = core && appliedEntries + entriesBetween(applied, core.commit);
+  yield gauge('etcd_server_proposals_committed_total', 'Log entries that are known to be committed.', committedEntries);
+  yield gauge('etcd_server_proposals_applied_total', 'Log entries that have been applied.', appliedEntries);
   yield gauge('etcd_server_proposals_pending', 'Commands submitted by this member that are still in flight.', queues.inFlight);
   yield counter('etcd_network_peer_sent_bytes_total', 'Bytes sent to other members.', counters.memberBytesOut);
   yield counter('etcd_network_peer_received_bytes_total', 'Bytes received from other members.', counters.memberBytesIn);

@@ -1,5 +1,5 @@
 import { nodesView, partitionsView, tablesView } from './lists.mjs';
-import { count, fetchJson, fill, keepRefreshing, protocols, showVerdict, tile } from './view.mjs';
+import { certificateProblems, count, fetchJson, fill, keepRefreshing, protocols, showVerdict, tile } from './view.mjs';
 
 const refresh = keepRefreshing(load, show);
 addEventListener('hashchange', refresh);
@@ -33,7 +33,7 @@ function show(status) {
   fill('partitions', partitionsView(status, selected, listed));
 }
 
-function showProblems({ leader, health, nodes, partitions }) {
+function showProblems({ leader, health, nodes, partitions, certificates }) {
   const line = (text, what) => (what ? [`${text}: ${what}.`] : []);
   const names = (test) => nodes.flatMap((node) => (test(node) ? [node.name] : [])).join(', ');
   const alarms = [
@@ -45,6 +45,7 @@ function showProblems({ leader, health, nodes, partitions }) {
   ];
   const problems = [
     ...alarms,
+    ...certificateProblems(certificates),
     ...line(
       'Nodes that are down',
       names(({ isUp }) => !isUp),

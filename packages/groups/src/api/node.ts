@@ -35,10 +35,10 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
    */
   metrics(): string;
   /**
-   * Returns the memory that this node's replicas use together with its limit, the repairs and unfinished changes of nodes, and the features
-   * that nodes hold back. `memory` is absent unless `@quorate/server` runs the node.
+   * Returns the memory that this node's replicas use together with its limit, the repairs and unfinished changes of nodes, the features
+   * that nodes hold back, and its certificates. `memory` and `certificates` are absent unless `@quorate/server` runs the node.
    */
-  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures'>;
+  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'certificates'>;
   /** Shuts down gracefully: transfers leaderships, finishes the calls in flight, and closes files and sockets. It may be called more than once. */
   close(): Promise<void>;
 }
@@ -83,13 +83,14 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     ...recoveryCalls(context),
     metrics: nodeMetrics(context),
     status() {
-      const { repairs, pendingChanges, pendingFeatures } = context.directoryReplica.status();
+      const { repairs, pendingChanges, pendingFeatures, certificates } = context.directoryReplica.status();
       const memory = context.memory?.budget.status();
       return {
         ...(memory && { memory }),
         ...(repairs && { repairs }),
         ...(pendingChanges && { pendingChanges }),
         ...(pendingFeatures && { pendingFeatures }),
+        ...(certificates && { certificates }),
       };
     },
     close: () => (closing ??= close()),

@@ -1,7 +1,14 @@
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
-import { changeSamples, engineSamples, memorySamples, repairSamples } from '@quorate/member/internal';
+import {
+  certificateSamples,
+  changeSamples,
+  diskSamples,
+  engineSamples,
+  memorySamples,
+  repairSamples,
+} from '@quorate/member/internal';
 import { isListed, nodesSeenBy } from '../admin/lookups.ts';
 import { Observations } from '../controller/observations.ts';
 import { reportOf } from '../controller/reporter.ts';
@@ -21,6 +28,7 @@ const summed = [
   ['memberBytesIn', 'received_bytes', "Bytes that this node's replicas have received."],
   ['snapshotsTaken', 'snapshots_taken', "Snapshots that this node's replicas have taken."],
   ['snapshotsReceived', 'snapshots_received', "Snapshots that this node's replicas have received."],
+  ['snapshotsFailed', 'snapshots_failed', "Snapshots that this node's replicas have failed to take."],
 ] as const satisfies readonly (readonly [keyof ReplicaCounters, string, string])[];
 
 /** Returns a function that renders a node's metrics. No series belongs to one group, so their number does not grow with the groups. */
@@ -40,6 +48,11 @@ export function nodeMetrics(context: NodeContext): () => string {
   metrics.collect(() => memorySamples(context.memory?.budget.status()));
   metrics.collect(() => repairSamples(context.directoryReplica.status().repairs, 'quorate_node'));
   metrics.collect(() => changeSamples(context.directoryReplica.status(), 'quorate_node'));
+  metrics.collect(() => certificateSamples(context.directoryReplica.status()));
+  metrics.collect(() => {
+    const running = [...replicas.all()].flatMap(({ state, replica }) => (state === 'running' ? (replica ?? []) : []));
+    return diskSamples([context.directoryReplica, ...running], 'quorate_node');
+  });
   metrics.collect(function* () {
     const hosted = [...replicas.all()];
     const statuses = hosted.flatMap((one) => (ended.has(one) ? [] : (one.replica?.status() ?? [])));
@@ -133,6 +146,11 @@ function* directorySamples({ leader, ready, journal, counters, isDiskStalled }: 
   const statistic = (name: string): number => Number(journal[name] ?? Number.NaN);
   yield gauge('directory_has_leader', "Whether the directory's leader is known.", Number(leader !== undefined));
   yield gauge('directory_is_leader', 'Whether this node leads the directory.', Number(ready));
+  yield counter(
+    'directory_leader_changes',
+    'New leaders of the directory that this node has learned of.',
+    counters.leaderChanges ?? 0,
+  );
   yield gauge('disk_stalled', 'Whether the disk has stopped completing writes.', Number(isDiskStalled === true));
   yield counter('journal_syncs', 'Syncs of the journal, which all replicas share.', statistic('syncs'));
   yield counter('journal_bytes', 'Bytes written to the journal.', statistic('bytes'));

@@ -52,6 +52,18 @@ export interface TransportExposure {
   readonly listen: readonly string[];
   /** True if links are encrypted, and the other end must have a trusted certificate or key. */
   readonly isAuthenticated: boolean;
+  /** Lists the certificates that a new link would use, so that `@quorate/server` can warn before they expire. Must not throw. */
+  readonly listCertificates?: () => readonly CertificateValidity[];
+}
+
+/** The period in which a certificate is valid, in milliseconds since the Unix epoch. */
+export interface CertificateValidity {
+  /** `own` is one that this end presents. An `authority` is trusted, or is part of an own certificate's chain. */
+  readonly kind: 'own' | 'authority';
+  readonly file: string;
+  readonly subject: string;
+  readonly validFromMs: number;
+  readonly expiresAtMs: number;
 }
 
 /** The remote end of a link. */

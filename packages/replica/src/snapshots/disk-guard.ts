@@ -26,6 +26,8 @@ interface SnapshotSizes {
 export class DiskGuard<M> {
   /** True while the disk has no room for the next snapshot. */
   isFull = false;
+  /** The free space that the next snapshot would leave, or Infinity if that is unknown. */
+  roomBytes: number = Number.POSITIVE_INFINITY;
   /** True if the journal has used half of the room that the disk has for it. */
   isTight = false;
   /** True if the last snapshot has failed. */
@@ -65,6 +67,7 @@ export class DiskGuard<M> {
         ? (stateMachine.snapshotBytes?.() ?? (snapshots.current?.bytes ?? 0) + grownBytes)
         : grownBytes;
     const roomBytes = Math.min(storageBytes, this.engineFreeBytes) - Math.max(0, nextBytes - snapshots.doneBytes);
+    this.roomBytes = roomBytes;
     this.isTight = roomBytes <= grownBytes;
     if (this.isFull === roomBytes <= 0) return;
     this.isFull = !this.isFull;
@@ -107,6 +110,7 @@ export class DiskGuard<M> {
     this.retryMs = this.isFailing && bytes === undefined ? Math.min(2 * this.retryMs, maxRetryMs) : minRetryMs;
     this.earlyAtMs = now + Math.max(this.retryMs, (now - this.begunAtMs) * (timeShareDivisor - 1));
     this.isFailing = bytes === undefined;
+    if (this.isFailing) member.counters.snapshotsFailed += 1;
     member.share?.pool.journal.setFailing(member.share.journal, this.isFailing);
     if (bytes !== undefined && bytes <= (this.snapshots.current?.bytes ?? 0)) this.spentBytes = 0;
   }

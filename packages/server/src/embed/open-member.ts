@@ -9,6 +9,7 @@ import type { BackupInfo } from '../backup/backup-format.ts';
 import type { BackupOptions } from '../backup/backup-stream.ts';
 import { saveBackup } from '../backup/embedded-backups.ts';
 import { builtInTargets, loadStorage } from '../bootstrap/load-parts.ts';
+import { watchTransports } from '../observability/certificate-watch.ts';
 import { checkJoinAuthority } from './join-authority.ts';
 import { resolveServerOptions } from './member-options.ts';
 import type { MemberOptions, StateMemberOptions, WithParts } from './member-options.ts';
@@ -76,6 +77,7 @@ export async function openMember(given: object): Promise<object> {
     (started) => started.replica,
   );
   await markOrClose(options, member);
+  watchTransports(replica, all);
   const timeoutMs = scaledWaitMs(defaultReplicaLimits.requestTimeoutMs, all.core.electionTimeoutMs);
   const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, host, target, backupOptions, timeoutMs);
   return Object.assign(member, { backup });

@@ -10,6 +10,7 @@ import type { BackupInfo } from '../backup/backup-format.ts';
 import type { VerifiedBackup } from '../backup/embedded-backups.ts';
 import type { SpaceBackupOptions, SpaceRestoreOptions } from '../backup/node-backups.ts';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
+import { watchTransports } from '../observability/certificate-watch.ts';
 import { platformRules } from './member-options.ts';
 import type { MemberOptions, WithParts } from './member-options.ts';
 import { peerPartsOf } from './member-parts.ts';
@@ -106,6 +107,7 @@ export async function openNode<Kinds extends portable.Machines, M = never, Recor
     (started) => started.context.directoryReplica,
   );
   await markOrClose(partOptions, node);
+  watchTransports(context.directoryReplica, all);
   const backups: Pick<GroupNode, 'backupGroup' | 'restoreGroup' | 'backupSpaces' | 'restoreSpaces'> = {
     backupGroup: (group, target, options) => backupGroup(context, group, target, options),
     restoreGroup: (group, path, options) => restoreGroup(context, group, path, options),

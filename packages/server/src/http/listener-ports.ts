@@ -33,6 +33,14 @@ export interface ListenerPortOptions<S extends Server = Server> {
 // TCP keep-alive detects a client that crashed or lost its network after this idle time plus ten probes.
 const keepAliveMs = 30_000;
 const handshakeLimits = { handshakeMs: 10_000, maxHandshakes: 1024 };
+const shared = new WeakMap<TlsOptions, Certificates>();
+
+/** Loads the files for all listeners that are later opened with this very object, so that the caller can tell what they present. */
+export function shareCertificates(tls: TlsOptions, trouble: (text: string) => void): Certificates {
+  const certificates = Object.assign(new Certificates(tls), { trouble });
+  shared.set(tls, certificates);
+  return certificates;
+}
 
 /**
  * Listens at each URL, such as `http://localhost:2379`, on every address of its host name. Port 0 selects a free port. If a port
@@ -72,7 +80,7 @@ function withTls<S extends Server>(options: ListenerPortOptions<S>): ListenerPor
     (_peer, text) => options.trouble?.(text),
   );
   const trouble = (text: string): void => log.report(undefined, 'a port for clients', text);
-  const certificates = new Certificates(tls);
+  const certificates = shared.get(tls) ?? new Certificates(tls);
   certificates.trouble = trouble;
   const createServer = (): S => {
     const server = options.createServer();

@@ -1,5 +1,6 @@
 import type { MemberId } from '@quorate/interface';
 import { memberName, type PendingChange, type ReplicaStatus } from '@quorate/replica';
+import { entriesBetween } from '@quorate/replica/internal';
 import { peerProgress } from './protocol-state.ts';
 
 /** One member's view of its cluster, as JSON for a status page. */
@@ -20,6 +21,8 @@ export interface ClusterStatus {
   readonly pendingFeatures?: ReplicaStatus['pendingFeatures'];
   /** The repairs that this member has had, granted and put off, if it has self-repair. */
   readonly repairs?: ReplicaStatus['repairs'];
+  /** The certificates to renew first, if the member has TLS. */
+  readonly certificates?: ReplicaStatus['certificates'];
   readonly members: readonly {
     /** In hexadecimal, as log messages show it. */
     readonly id: string;
@@ -47,6 +50,7 @@ export function clusterStatus(
     pendingChanges,
     pendingFeatures,
     repairs,
+    certificates,
     links = [],
     troubles = [],
   }: Partial<ReplicaStatus> & Pick<ReplicaStatus, 'config'>,
@@ -65,6 +69,7 @@ export function clusterStatus(
     ...(pendingChanges && { pendingChanges: pendingChanges.map((change) => ({ ...change, id: change.id.toString(16) })) }),
     ...(pendingFeatures && { pendingFeatures }),
     ...(repairs && { repairs }),
+    ...(certificates && { certificates }),
     members: config.members.map(({ id }) => {
       const peer = peers.get(id);
       const role = config.learners.includes(id) ? 'learner' : 'voter';
@@ -76,7 +81,7 @@ export function clusterStatus(
         isLinked: id === self || links.some((link) => link.kind === 'member' && link.peer === id),
         trouble: troubles.find((trouble) => trouble.peer === id)?.code ?? '',
         silentMs: peer === undefined ? null : Math.max(0, Math.round(nowMs - peer.heardAtMs)),
-        lag: peer === undefined ? null : Math.max(0, (core?.commit ?? 0) - peer.position),
+        lag: peer === undefined ? null : entriesBetween(peer.position, core?.commit ?? 0),
       };
     }),
   };

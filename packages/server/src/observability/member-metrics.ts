@@ -3,7 +3,14 @@ import { memberName } from '@quorate/replica';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
 import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { NodeHost } from '@quorate/host/node';
-import { changeSamples, engineSamples, memorySamples, repairSamples } from '@quorate/member/internal';
+import {
+  certificateSamples,
+  changeSamples,
+  diskSamples,
+  engineSamples,
+  memorySamples,
+  repairSamples,
+} from '@quorate/member/internal';
 import { processMemory } from '../service/process-memory.ts';
 
 /** The journal statistics that only increase. Each is exported as a `_total` counter, and also under its released gauge name. */
@@ -40,6 +47,8 @@ export function memberSamples(replica: Replica): () => Iterable<MetricSample> {
       ...roleSamples(status),
       ...queueSamples(status),
       ...memorySamples(status.memory),
+      ...diskSamples([replica], 'quorate'),
+      ...certificateSamples(status),
       ...repairSamples(status.repairs, 'quorate'),
       ...changeSamples(status, 'quorate'),
       ...journalSamples(status),

@@ -25,6 +25,7 @@ import { processMemory } from './process-memory.ts';
 import { memberSamples, processSamples } from '../observability/member-metrics.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { openMetricsListener } from '../observability/metrics-listener.ts';
+import { watchServiceCertificates } from '../observability/service-certificates.ts';
 import { nodeHost } from '@quorate/host/node';
 import type { NodeHost } from '@quorate/host/node';
 import { watchProcess } from './process-events.ts';
@@ -300,6 +301,7 @@ class MemberProcess {
     const replica = must(result);
     invariant(context !== undefined, 'a started replica has a state machine');
     context.metrics.collect(processSamples(this.#host));
+    watchServiceCertificates(replica, parts, context);
     return { context, replica };
   }
 

@@ -1,11 +1,13 @@
 import { constants, X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
+import type { CertificateValidity } from '@quorate/interface';
 import { opensslCiphers } from './cipher-suites.ts';
 import { namesHost } from './peer-certificate.ts';
 import { Revocations } from './revocations.ts';
 import { pathsOf, resolveTlsOptions, type TlsOptions } from './tls-options.ts';
 import { withTrustAnchors } from './trust-anchors.ts';
+import { validitiesIn } from './validity.ts';
 
 /** The content of the files at one moment. */
 interface Loaded {
@@ -16,6 +18,8 @@ interface Loaded {
   readonly revocations: Revocations | undefined;
   /** True if this end dials with a certificate of its own that names no host. */
   readonly dialsWithoutHost: boolean;
+  /** The certificates in all of the files. */
+  readonly validities: readonly CertificateValidity[];
 }
 
 /**
@@ -81,6 +85,11 @@ function load(files: TlsOptions): Loaded | string {
       context: dialing.context,
       revocations: read(crlFile, 'revocation list there, in PEM or DER format', (bytes) => new Revocations(bytes)),
       dialsWithoutHost: dialing !== own && !namesHost(new X509Certificate(String(dialing.options.cert))),
+      validities: [
+        ...validitiesIn(certFile, String(own.options.cert), 'own'),
+        ...validitiesIn(clientCertFile, String(dialing.options.cert), 'own'),
+        ...validitiesIn(trustedCaFile, String(ca), 'authority'),
+      ],
     };
   } catch (error) {
     return (error as Error).message;

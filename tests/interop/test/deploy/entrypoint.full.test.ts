@@ -66,11 +66,11 @@ function answers({ url, output }: Container, path: string | undefined): Promise<
 const misnamed =
   /^(?:quorate_journal_(?:last|max)_sync_ms|etcd_debugging_mvcc_(?:keys|slow_watcher|watch_stream|watcher)_total|etcd_server_proposals_(?:applied|committed)_total)$/u;
 
-/** The metrics of the alerts and the dashboard that each service must have. None of them runs with an engine here. */
+/** The metrics of the alerts and the dashboard that each service must have. None of them runs with an engine here, and not all with TLS. */
 const ownMetrics = {
   // It runs without --self-repair.
-  kv: /^(?!quorate_(?:lock|node|table)_|\w+repair)/u,
-  lock: /^(?!quorate_(?:kv|node|table)_|etcd_)/u,
+  kv: /^(?!quorate_(?:lock|health|node|table)_|\w+repair)/u,
+  lock: /^(?!quorate_(?:kv|health|node|table)_|etcd_)/u,
   table: /^(?:quorate_(?:node|table|state)|process|nodejs)_/u,
 };
 
@@ -78,7 +78,7 @@ async function expectMonitoredMetrics({ url }: Container, service: keyof typeof 
   const page = await (await fetch(`${url}/metrics`)).text();
   const text = textOf('deploy/prometheus/alerts.yaml') + textOf('deploy/grafana/dashboard.json');
   const used = (text.match(/\b(?:quorate|process|nodejs|etcd)_\w+/gu) ?? []).filter(
-    (name) => ownMetrics[service].test(name) && !/_engine_|_database_/u.test(name),
+    (name) => ownMetrics[service].test(name) && !/_engine_|_database_|_certificate_/u.test(name),
   );
   expect(used.filter((name) => !page.includes(`# TYPE ${name.replace(/_bucket$/u, '')} `) || misnamed.test(name))).toEqual([]);
   expect(page).toContain(`# TYPE quorate_${service === 'table' ? 'node_' : ''}journal_syncs_total counter`);

@@ -61,10 +61,8 @@ export async function gatherStatus(context: ServerContext): Promise<object> {
       placement: partitions[0]?.placement,
       health: worstFirst[rank],
     }));
-  const { name, clusterId, protocol, history, leader, memory, pendingChanges, pendingFeatures, repairs } = clusterStatus(
-    replica.status(),
-    host.monotonicMs(),
-  );
+  const { name, clusterId, protocol, history, leader, memory, pendingChanges, pendingFeatures, repairs, certificates } =
+    clusterStatus(replica.status(), host.monotonicMs());
   const partitions = Object.fromEntries(worstFirst.map((one) => [one, groups.filter((group) => group.health === one).length]));
   return {
     name,
@@ -76,6 +74,7 @@ export async function gatherStatus(context: ServerContext): Promise<object> {
     pendingChanges,
     pendingFeatures,
     repairs,
+    certificates,
     health: health(),
     nodes,
     tableCount: byTable.size,
