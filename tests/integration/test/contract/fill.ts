@@ -1,3 +1,4 @@
+import { renameSync, writeFileSync } from 'node:fs';
 import type { LaunchedMember } from '@quorate/processes';
 import { expect } from 'vitest';
 import { eventually, small } from './cells.ts';
@@ -15,6 +16,12 @@ export interface Filling {
 }
 
 export const largeValues = (round: number): Entry[] => [{ key: `k${round}`, bytes: 200_000 }];
+
+/** Sets the size of the disk of a member that runs with `small-disk.mjs`. */
+export function resizeDisk({ plan: { directory } }: LaunchedMember, bytes: number): void {
+  writeFileSync(`${directory}.next`, String(bytes));
+  renameSync(`${directory}.next`, `${directory}.capacity`);
+}
 
 /** Writes until the member refuses with its API's error, and returns the keys of each acknowledged request. */
 export async function fill({ subject, growth, member, batch, capacityBytes }: Filling): Promise<string[][]> {

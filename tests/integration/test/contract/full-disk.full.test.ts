@@ -1,13 +1,6 @@
-import { renameSync, writeFileSync } from 'node:fs';
-import type { LaunchedMember } from '@quorate/processes';
 import { preload } from './calls.ts';
 import { planned, row } from './cells.ts';
-import { fill, largeValues, restartAndDelete, writeAgain } from './fill.ts';
-
-function resizeDisk({ plan: { directory } }: LaunchedMember, bytes: number): void {
-  writeFileSync(`${directory}.next`, String(bytes));
-  renameSync(`${directory}.next`, `${directory}.capacity`);
-}
+import { fill, largeValues, resizeDisk, restartAndDelete, writeAgain } from './fill.ts';
 
 row(
   'with a full disk, refuses growth, restarts and deletes',
