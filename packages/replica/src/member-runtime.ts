@@ -213,7 +213,7 @@ export class MemberRuntime<M> implements Replica {
       ...this.parts.versions.status(),
       ...this.parts.features.status(),
       ...member.memory.status(),
-      ...this.certificates?.status(),
+      ...(member.alive && this.certificates?.status()),
       ...(member.options.repairs && { repairs: member.options.repairs.status() }),
       ...(pendingChanges.length > 0 && { pendingChanges }),
       differing: this.parts.comparison.differing,
@@ -236,14 +236,14 @@ export class MemberRuntime<M> implements Replica {
   }
 }
 
-/** Creates the source of a replica's `status().certificates`. Its warnings become `log` events until the replica stops. */
+/** Creates the source of a replica's `status().certificates`. It is asked until the replica stops, and its warnings become `log` events. */
 export function reportCertificates<Source extends MemberRuntime<unknown>['certificates']>(
   replica: Replica,
   create: (warn: (text: string) => void) => Source,
 ): Source {
   invariant(replica instanceof MemberRuntime, 'only a replica from createReplica reports certificates');
   const { member } = replica.parts;
-  const source = create((text) => void (member.alive && member.log('warn', text)));
+  const source = create((text) => member.log('warn', text));
   replica.certificates = source;
   return source;
 }

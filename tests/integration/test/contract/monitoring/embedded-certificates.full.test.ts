@@ -59,6 +59,7 @@ test('a member that nobody asks warns daily from 30 days before the expiry, unti
   expect(warningsAfter(1)).toEqual([]);
   await member.close();
   expect(warningsAfter(365)).toEqual([]);
+  expect(member.status().certificates).toBeUndefined();
 });
 
 test('chains and certificates for dialling count, but not an authority that was renewed', async () => {
