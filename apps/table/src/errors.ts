@@ -52,7 +52,7 @@ export class ApiError extends Error {
   /** Further fields of the response, such as `CancellationReasons`. */
   readonly fields: object;
   /** Tells apart some errors of one type, for code that words or explains them differently. It is not sent. */
-  subject: 'index-key' | 'number' | 'duplicates' | undefined;
+  subject: 'key-schema' | 'index-key-type' | 'index-key' | 'number' | 'duplicates' | undefined;
 
   constructor(type: ErrorType, message: string, fields: object = {}) {
     super(message);

@@ -1,5 +1,6 @@
 import { at, ConsensusError } from '@quorate/interface';
 import { ApiError, invalid } from '../errors.ts';
+import { wrongType } from '../expressions/apply-update.ts';
 import { project } from '../expressions/project.ts';
 import { updatedPaths } from '../expressions/syntax.ts';
 import type { Requests } from '../requests/check-request.ts';
@@ -9,7 +10,6 @@ import type { Write, Written } from '../storage/plans.ts';
 import type { Writer } from '../storage/writer.ts';
 import { decodeItem } from '../values/item-codec.ts';
 import type { Item } from '../values/value.ts';
-import { writeAttributeUpdates } from './attribute-updates.ts';
 import { Capacity } from './capacity.ts';
 import { collectionMetrics } from './collection-metrics.ts';
 import { usingTable } from './item-context.ts';
@@ -50,8 +50,7 @@ function writeItem(context: ItemContext, action: Change['action'], item: Item, r
     const capacity = new Capacity(request);
     const write = writeOf(change, table, wantedBy[ReturnValues] | wantedOf(request, capacity));
     const metrics = request.ReturnItemCollectionMetrics === 'SIZE' ? await collectionMetrics([write]) : undefined;
-    const send = (one: Write): Promise<Written> => writeOne(context.writer, one).catch(conflictAsApiError);
-    const written = await ('AttributeUpdates' in request ? writeAttributeUpdates(write, send) : send(write));
+    const written = await writeOne(context.writer, write).catch((error: unknown) => rethrow(error, request));
     return {
       Attributes: returned(ReturnValues, change, written),
       ItemCollectionMetrics: metrics?.[table.name]?.[0],
@@ -83,7 +82,9 @@ export function isConflict(error: unknown): boolean {
   return error instanceof ConsensusError && error.code === 'E_CONFLICT';
 }
 
-function conflictAsApiError(error: unknown): never {
+function rethrow(error: unknown, request: Request): never {
+  if ('AttributeUpdates' in request && error instanceof ApiError && error.message === wrongType)
+    throw invalid('Type mismatch for attribute to update');
   throw isConflict(error) ? new ApiError('TransactionConflictException', conflictText) : error;
 }
 

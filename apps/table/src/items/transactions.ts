@@ -4,7 +4,6 @@ import { ApiError, invalid } from '../errors.ts';
 import { parseExpressions } from '../expressions/parse-expressions.ts';
 import type { Requests } from '../requests/check-request.ts';
 import type { Change, Rejection } from '../storage/change.ts';
-import { hasExactly, keyMismatch } from '../storage/check-keys.ts';
 import { sizeOf } from '../storage/commands.ts';
 import { checkTransactionSize } from '../storage/plans.ts';
 import { itemSize } from '../values/size.ts';
@@ -30,7 +29,7 @@ export function transactWriteItems({ catalog, writer }: ItemContext, request: Re
   const names = actions.map(({ fields }) => fields.TableName);
   return catalog.using(names, async (tables) => {
     const capacity = new Capacity(request, 'Write');
-    const writes = actions.map(({ change, fields }, i) => writeOf(change, at(tables, i), wantedOf(fields, capacity)));
+    const writes = checkEach(actions, ({ change, fields }, i) => writeOf(change, at(tables, i), wantedOf(fields, capacity)));
     if (hasDuplicates(writes)) throw invalid(duplicates);
     const metrics = request.ReturnItemCollectionMetrics === 'SIZE' ? await collectionMetrics(writes) : undefined;
     const outcome = await writer.write(writes, token).catch(conflictAsCancellation(writes.length));
@@ -52,11 +51,7 @@ export function transactGetItems({ catalog, node }: ItemContext, request: Reques
   const gets = request.TransactItems.map(({ Get }) => ({ fields: Get, projection: parseExpressions(Get).projection }));
   const names = gets.map(({ fields }) => fields.TableName);
   return catalog.using(names, async (tables) => {
-    const rejections = gets.map(({ fields }, i): Rejection | undefined =>
-      hasExactly(fields.Key, at(tables, i).definition.keys) ? undefined : { code: 'ValidationError', message: keyMismatch },
-    );
-    if (rejections.some((rejection) => rejection !== undefined)) throw canceled(rejections.map(reasonOf));
-    const reads = gets.map(({ fields, projection }, i) => ({
+    const reads = checkEach(gets, ({ fields, projection }, i) => ({
       table: at(tables, i),
       key: checkedKey(at(tables, i), fields.Key, projection),
     }));
@@ -69,6 +64,22 @@ export function transactGetItems({ catalog, node }: ItemContext, request: Reques
     const Responses = found.map(({ record }, i) => ({ Item: record && projected(record, at(gets, i).projection) }));
     return { Responses, ...capacity.ofTables() };
   });
+}
+
+/** Checks each action against its table. In DynamoDB, a key that does not fit the schema cancels the transaction; an empty one does not. */
+function checkEach<Given, Checked>(actions: readonly Given[], check: (action: Given, i: number) => Checked): Checked[] {
+  const checked: Checked[] = [];
+  const rejections = actions.map((action, i): Rejection | undefined => {
+    try {
+      checked.push(check(action, i));
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof ApiError) || (error.subject !== 'key-schema' && error.subject !== 'index-key-type')) throw error;
+      return { code: 'ValidationError', message: error.message };
+    }
+  });
+  if (checked.length < actions.length) throw canceled(rejections.map(reasonOf));
+  return checked;
 }
 
 function actionOf({ Put, Update, Delete, ConditionCheck }: Action): { change: Change; fields: ActionFields } {

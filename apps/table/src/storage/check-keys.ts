@@ -20,7 +20,7 @@ export function hasExactly(key: Item, attributes: readonly KeyAttribute[]): bool
 
 /** Checks the `Key` of a request against the table's schema. */
 export function checkKey({ keys }: TableDefinition, key: Item): void {
-  if (!hasExactly(key, keys)) throw invalid(keyMismatch);
+  if (!hasExactly(key, keys)) throw about('key-schema', invalid(keyMismatch));
   checkKeyValues(keys, key);
 }
 
@@ -28,9 +28,9 @@ export function checkKey({ keys }: TableDefinition, key: Item): void {
 export function checkItemKeys(table: TableDefinition, item: Item): void {
   for (const { name, type } of table.keys) {
     const value = item[name];
-    if (value === undefined) throw invalidParameter(`Missing the key ${name} in the item`);
+    if (value === undefined) throw about('key-schema', invalidParameter(`Missing the key ${name} in the item`));
     if (typeOf(value) !== type)
-      throw invalidParameter(`Type mismatch for key ${name} expected: ${type} actual: ${typeOf(value)}`);
+      throw about('key-schema', invalidParameter(`Type mismatch for key ${name} expected: ${type} actual: ${typeOf(value)}`));
   }
   checkKeyValues(table.keys, item);
   checkIndexKeys(table, item);
@@ -51,7 +51,7 @@ export function checkIndexKeys({ indexes }: TableDefinition, item: Item, old?: I
       const actual = typeOf(value);
       if (actual !== type)
         throw about(
-          'index-key',
+          'index-key-type',
           invalidParameter(`Type mismatch for Index Key ${name} Expected: ${type} Actual: ${actual} IndexName: ${index.name}`),
         );
       const size = valueSize(value);

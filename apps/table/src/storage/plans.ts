@@ -16,6 +16,7 @@ import { fencedStep } from './fence.ts';
 import { entryChanges } from './indexes.ts';
 import type { EntryChange } from './indexes.ts';
 import { tokenKey } from './keys.ts';
+import { guardRemoval, isUnguardedRemoval } from './removals.ts';
 
 /** A change of one item of a table, whose keys have been checked. */
 export interface Write extends Change {
@@ -59,21 +60,21 @@ export function isIndexed({ table, action }: Write): boolean {
  * this node reads it, evaluates the write, and demands that the item still has the version that it read.
  *
  * A partition cannot yield within a command, so it decodes at most one largest item's worth for a transaction. If it refuses for that reason,
- * `readsAll` moves that work here.
+ * `readAlso` moves that work here. It has the positions of further writes to read.
  */
 export async function planWrites(
   writes: readonly Write[],
-  { host, readsAll, timeoutMs }: { readonly host: Host; readonly readsAll: boolean; readonly timeoutMs: number },
+  { host, readAlso, timeoutMs }: { readonly host: Host; readonly readAlso: readonly number[]; readonly timeoutMs: number },
 ): Promise<Plan[]> {
   const maxOldSize = Math.floor(maxItemBytes / writes.length);
-  const isRead = (write: Write): boolean =>
-    isIndexed(write) || (readsAll && (write.condition !== undefined || write.action === 'update'));
+  const isRead = (write: Write, i: number): boolean =>
+    isIndexed(write) || (readAlso.includes(i) && (write.condition !== undefined || write.action === 'update'));
   const forPartition = (write: Write): Plan => ({
-    steps: [fencedStep(write.table, write.key, encodeChange(write, write.wanted, maxOldSize))],
+    steps: [fencedStep(write.table, write.key, encodeChange(guardRemoval(write), write.wanted, maxOldSize))],
   });
   if (!writes.some(isRead)) return writes.map(forPartition);
   const found = await Promise.all(
-    writes.map(async (write) => (isRead(write) ? write.table.space.read(write.key, { timeoutMs }) : undefined)),
+    writes.map(async (write, i) => (isRead(write, i) ? write.table.space.read(write.key, { timeoutMs }) : undefined)),
   );
   checkTransactionSize(found.reduce((sum, one) => sum + sizeOf(one?.record), 0));
   const plans: Plan[] = [];
@@ -106,6 +107,7 @@ export async function planHere(
   const before = oldRecord && { record: oldRecord, item: decodeItem(oldRecord) };
   const result = orRejection(() => {
     const evaluated = evaluate(write, before?.item);
+    if (evaluated.code === undefined && before === undefined && isUnguardedRemoval(write)) return { item: undefined };
     if (evaluated.code === undefined && evaluated.item !== undefined) checkIndexKeys(definition, evaluated.item, before?.item);
     return evaluated;
   });

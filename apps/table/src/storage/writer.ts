@@ -12,6 +12,7 @@ import { HotItems } from './hot-items.ts';
 import { recordName } from './plan-batch.ts';
 import { isIndexed, planWrites, tokenStep } from './plans.ts';
 import type { Plan, Token, Write, Written } from './plans.ts';
+import { isUnguardedRemoval } from './removals.ts';
 import { WriteQueue } from './write-queue.ts';
 
 /** Only `written` has changed anything. `repeated` and `other-request` mean that the token is in use. */
@@ -69,7 +70,7 @@ export class Writer {
   ): Promise<Outcome> {
     const host = this.#host;
     let writes = given;
-    let readsAll = false;
+    let readAlso: readonly number[] = [];
     for (let attempt = 1; ; attempt++) {
       const startMs = host.monotonicMs();
       const timeoutMs = Math.floor(deadlineMs - startMs);
@@ -77,9 +78,14 @@ export class Writer {
         const code = attempt === 1 ? 'E_OVERLOADED' : 'E_CONFLICT';
         throw new ConsensusError(code, 'other writes kept changing the item until the timeout. Try again.', 'not-applied');
       }
-      const outcome = await this.#commit(writes, await planWrites(writes, { host, readsAll, timeoutMs }), token, deadlineMs);
-      if (typeof outcome === 'object') return outcome;
-      if (outcome === 'large') readsAll = true;
+      const plans = await planWrites(writes, { host, readAlso, timeoutMs });
+      const outcome = await this.#commit(writes, plans, token, deadlineMs);
+      if (typeof outcome === 'object') {
+        if (outcome.is !== 'rejected') return outcome;
+        const removals = refusedRemovals(writes, plans, outcome.rejections);
+        if (removals.length === 0) return outcome;
+        readAlso = [...readAlso, ...removals];
+      } else if (outcome === 'large') readAlso = [...writes.keys()];
       else if (outcome === 'outdated') writes = await this.#refreshed(writes);
       else {
         this.#hotItems.add(writes);
@@ -131,6 +137,20 @@ export class Writer {
       throw error;
     }
   }
+}
+
+/** Returns the positions of the removals that a partition may have refused only because their item is absent. */
+function refusedRemovals(
+  writes: readonly Write[],
+  plans: readonly Plan[],
+  rejections: readonly (Rejection | undefined)[],
+): number[] {
+  return [...writes.keys()].filter(
+    (i) =>
+      rejections[i]?.code === 'ConditionalCheckFailed' &&
+      at(plans, i).rejection === undefined &&
+      isUnguardedRemoval(at(writes, i)),
+  );
 }
 
 function outcomeOf(refusals: readonly Refusal[], writes: readonly Write[]): Outcome | Obstacle {

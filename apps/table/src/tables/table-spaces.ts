@@ -34,6 +34,8 @@ export async function createTableSpace({ node, catalog }: CallContext, name: str
       timeoutMs: catalog.callTimeoutMs,
     });
   } catch (error) {
+    // The table was created, and another call has deleted it since.
+    if (hasCode(error, 'E_NO_SPACE')) return;
     if (hasCode(error, 'E_SPACE_EXISTS')) throw new ApiError('ResourceInUseException', `Table already exists: ${name}`);
     if (hasCode(error, 'E_CHANGE_IN_PROGRESS')) throw inUse(`Table is being deleted: ${name}`);
     if (hasCode(error, 'E_TOO_LARGE'))

@@ -111,7 +111,9 @@ async function* writesOf({ name, open, itemCount }: Source, schema: TableDefinit
 function adviceOn({ type, subject }: ApiError): string {
   if (type === 'SerializationException') return '. Each value must name its type, as in {"S":"a"} or {"N":"1"}';
   // An index that was added to an existing table has no entry for such an item.
-  return subject === 'index-key' ? '. To keep the item, delete that index with UpdateTable, import again, and add the index' : '';
+  return subject === 'index-key' || subject === 'index-key-type'
+    ? '. To keep the item, delete that index with UpdateTable, import again, and add the index'
+    : '';
 }
 
 /** It checks what the service would, because the service refuses a batch without saying which item is wrong. */

@@ -63,6 +63,30 @@ test('a key that does not fit the schema cancels TransactGetItems, with a reason
   });
 });
 
+test('a key that does not fit the schema cancels TransactWriteItems, but an empty one is an invalid request', async () => {
+  const { call, totals } = await start({ nodes: { n1: {} } });
+  const [TableName, Key] = ['indexed', item({ pk: 1, sk: 1 })];
+  const unfit = [
+    [{ Put: { TableName, Item: Key } }, 'Type mismatch for key pk'],
+    [{ Put: { TableName, Item: item({ pk: 'b' }) } }, 'Missing the key sk'],
+    [{ Put: { TableName, Item: item({ ...keyOf('b'), owner: 1 }) } }, 'Type mismatch for Index Key owner'],
+    [add(TableName, 'b', 1, { Key }), 'does not match the schema'],
+    [{ Delete: { TableName, Key } }, 'does not match the schema'],
+    [{ ConditionCheck: { TableName, Key, ConditionExpression: 'attribute_exists(n)' } }, 'does not match the schema'],
+  ] as const;
+  const TransactItems = [add(TableName, 'a', 1), ...unfit.map(([action]) => action)];
+  const reasons = unfit.map(([, text]) => ({ Code: 'ValidationError', Message: expect.stringContaining(text) }));
+  expect(await errorOf(call('TransactWriteItems', { TransactItems }))).toMatchObject({
+    type: 'TransactionCanceledException',
+    CancellationReasons: [{ Code: 'None' }, ...reasons],
+  });
+  expect(await totals([TableName, 'a'])).toEqual([undefined]);
+  for (const Item of [keyOf(''), item({ ...keyOf('b'), owner: '' })]) {
+    const error = await errorOf(call('TransactWriteItems', { TransactItems: [{ Put: { TableName, Item } }] }));
+    expect(error.type).toBe('ValidationException');
+  }
+});
+
 test('no item may occur twice, however its key is written', async () => {
   const { call } = await start({ nodes: { n1: {} } });
   const keys = [{ N: '10' }, { N: '1e1' }].map((sk) => item({ pk: 'a', sk }));

@@ -208,6 +208,16 @@ export const knownDifferences: readonly KnownDifference[] = [
     covers: worded(/(?<=Expected), ConditionalOperator/, /$/),
   },
   {
+    reason: 'An update expression that only removes creates no item',
+    covers: (difference) =>
+      /^(?!.*\b(?:SET|ADD) )(?:REMOVE|delete) /.test(textOf(difference, 'Update')) &&
+      difference.ours.status === 200 &&
+      difference.ours.result?.['stored'] === undefined &&
+      difference.ours.result?.['Attributes'] === undefined &&
+      Object.keys(difference.theirs.result?.['stored'] ?? {}).length === Object.keys(difference.request['Key'] as Json).length &&
+      equalWithout(difference, (name) => name === 'stored' || name === 'Attributes'),
+  },
+  {
     reason: 'AttributeUpdates that only delete create no item',
     covers: (difference) =>
       difference.request['AttributeUpdates'] !== undefined &&
