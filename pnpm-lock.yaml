@@ -1235,7 +1235,7 @@ importers:
   packages/storage-memory:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
     devDependencies:
       '@quorate/conformance':
@@ -1302,7 +1302,7 @@ importers:
   packages/transport-memory:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
     devDependencies:
       '@quorate/conformance':

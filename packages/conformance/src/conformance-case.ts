@@ -18,6 +18,15 @@ export interface ConformanceCase<Capability extends string = string> {
   readonly run: () => Promise<void>;
 }
 
+/** The options of the suites for storages and transports. */
+export interface SuiteOptions {
+  /**
+   * Adds cases whose caller breaks the contract, and expects the error `E_USAGE` instead of lost or corrupt data. A part that only members
+   * use need not pass them. Default: false.
+   */
+  readonly checksCaller?: boolean;
+}
+
 /**
  * Declares the capabilities of an implementation. Each value is `true`, or the reason why the capability is missing, which
  * appears in the titles of the skipped cases.

@@ -25,3 +25,14 @@ export function expectPresent<T>(value: T | undefined, what: string): T {
 export function unmet(rule: string): ConformanceFailure {
   return new ConformanceFailure(`expectation failed: ${rule}`);
 }
+
+/** Returns true if the call throws an error with the code `E_USAGE`, and false if it returns. Any other error is passed on. */
+export function throwsUsage(call: () => unknown): boolean {
+  try {
+    call();
+    return false;
+  } catch (error) {
+    if ((error as { code?: unknown } | undefined)?.code === 'E_USAGE') return true;
+    throw error;
+  }
+}

@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 
-export type { ConformanceCase, Manifest, OptionalCapability } from './conformance-case.ts';
+export type { ConformanceCase, Manifest, OptionalCapability, SuiteOptions } from './conformance-case.ts';
 export { ConformanceFailure } from './conformance-failure.ts';
 export { plan } from './plan.ts';
 export type { PlannedCase } from './plan.ts';

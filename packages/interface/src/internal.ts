@@ -8,3 +8,4 @@ export { hasFixedLeader, hasQuorum, majority, quorumSize } from './core/voters-n
 export { checkpointPrefix, isCheckpointId, isOwnSnapshotId } from './durable/checkpoint-id.ts';
 export { invalidOptions } from './validation/options.ts';
 export { withoutPeers } from './storage/without-peers.ts';
+export { checkBatch, checkChunk, checkChunks, checkSnapshotMeta } from './validation/writes.ts';

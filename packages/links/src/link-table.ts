@@ -8,6 +8,7 @@ import {
   type TransportHandlers,
   type TransportPeer,
 } from '@quorate/interface';
+import { checkChunks } from '@quorate/interface/internal';
 import type { Binding, ConnectionAcceptor, Wire } from './binding.ts';
 import { Connection, superseded, type ConnectionOwner } from './connection.ts';
 import { PeerDialler, type DiallerOwner } from './peer-dialler.ts';
@@ -99,6 +100,7 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
   send(link: LinkId, lane: Lane, chunks: readonly Uint8Array[]): boolean {
     const connection = this.links.get(link);
     if (connection === undefined) return false;
+    checkChunks(chunks, 'chunks');
     let length = 0;
     for (const chunk of chunks) length += chunk.length;
     invariant(length > 0, 'a frame is empty');

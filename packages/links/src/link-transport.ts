@@ -1,4 +1,5 @@
 import { ConsensusError, type Transport, type TransportPeer } from '@quorate/interface';
+import { checkChunk } from '@quorate/interface/internal';
 import type { Binding, ConnectionAcceptor, Listener } from './binding.ts';
 import type { LinkOptions } from './link-options.ts';
 import { LinkTable } from './link-table.ts';
@@ -35,6 +36,8 @@ export function linkTransport(binding: Binding, options: LinkOptions): LinkTrans
           'this transport has been used, and can be started only once. Create a new one for each start.',
           'not-applied',
         );
+      // The hello is not needed before the first connection, so it may be set later.
+      if (handlers.hello !== undefined) checkChunk(handlers.hello, 'hello');
       const started = new LinkTable(binding, options, handlers);
       table = started;
       const asked = options.listen.map((url) => parseAddress(url, binding.schemes));

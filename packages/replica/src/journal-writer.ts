@@ -51,6 +51,7 @@ export class JournalWriter<M> {
     this.era = era;
     this.marked = snapshot?.index ?? 0;
     this.stored = commit;
+    this.member.options.storage.journal.trustsChecksums = true;
   }
 
   /** Makes the following batches belong to a later era. */

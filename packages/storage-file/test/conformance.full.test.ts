@@ -17,6 +17,8 @@ describe.each([
 });
 
 describe('a shared storage on segments of 4 KiB that lose power', () => {
-  const cases = sharedStorageSuite(() => openSimHarness(fileSharedStorage, 'power', { deferred: true }, 4096));
+  const cases = sharedStorageSuite(() => openSimHarness(fileSharedStorage, 'power', { deferred: true }, 4096), {
+    checksCaller: true,
+  });
   for (const { title, skipped, run } of plan(cases, powerManifest)) test.skipIf(skipped)(title, run);
 });

@@ -6,6 +6,6 @@ import { killManifest, openSimHarness } from './fixtures/file-harness.ts';
 
 // conformance.full.test.ts runs the same suite on five other disks.
 describe('a storage on a disk that completes later', () => {
-  const suite = storageSuite(() => openSimHarness(fileStorage, 'kill', { deferred: true }));
+  const suite = storageSuite(() => openSimHarness(fileStorage, 'kill', { deferred: true }), { checksCaller: true });
   for (const { title, skipped, run } of plan(suite, killManifest)) test.skipIf(skipped)(title, run);
 });

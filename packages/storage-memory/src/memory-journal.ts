@@ -10,6 +10,7 @@ import type {
   Recovered,
   WriteNumber,
 } from '@quorate/interface';
+import { checkBatch } from '@quorate/interface/internal';
 import { applyBatch } from './memory-medium.ts';
 import type { MemoryContent, ReplicaContent } from './memory-medium.ts';
 
@@ -35,6 +36,8 @@ class MemoryJournal implements Journal {
   readonly #ownerId: number;
   #queue: JournalBatch[] = [];
   #lastWrite: WriteNumber = 0;
+  /** The compaction point once all appended batches are durable. */
+  #below = 1;
   #durableWrite: WriteNumber = 0;
   #syncs = 0;
   #pending = false;
@@ -54,6 +57,7 @@ class MemoryJournal implements Journal {
 
   append(batch: JournalBatch): WriteNumber {
     invariant(!this.#closed, 'append was called on a journal that is not open');
+    this.#below = checkBatch(batch, Math.max(this.#below, this.#content.log.below));
     this.#queue.push(batch);
     return ++this.#lastWrite;
   }

@@ -105,7 +105,7 @@ export function emptyReplicaContent(): ReplicaContent {
   };
 }
 
-/** Makes a batch of one of the medium's replicas durable. The shared bytes are not copied, because no code changes them. */
+/** Makes a batch of one of the medium's replicas durable. Payloads are not copied, because no code changes them. */
 export function applyBatch(medium: MemoryContent, content: ReplicaContent, batch: JournalBatch): void {
   const { log } = content;
   medium.sequence++;
@@ -116,7 +116,7 @@ export function applyBatch(medium: MemoryContent, content: ReplicaContent, batch
     content.grownBytes = 0;
   }
   if (batch.truncateFrom !== undefined) log.truncate(batch.truncateFrom);
-  if (batch.hardState !== undefined) content.hardState = batch.hardState;
+  if (batch.hardState !== undefined) content.hardState = new Uint8Array(batch.hardState);
   for (const run of batch.entries) {
     log.put(run);
     content.grownBytes += payloadBytes(run) + 8 * run.count;

@@ -10,6 +10,7 @@ import type {
   Recovered,
   WriteNumber,
 } from '@quorate/interface';
+import { checkBatch } from '@quorate/interface/internal';
 import { readEntries, recoveredOf } from './memory-journal.ts';
 import type { MemorySync } from './memory-journal.ts';
 import { applyBatch } from './memory-medium.ts';
@@ -110,6 +111,8 @@ export class ReplicaJournal implements Journal {
   readonly #content: ReplicaContent;
   #phase: 'new' | 'open' | 'closed' = 'new';
   #lastWrite: WriteNumber = 0;
+  /** The compaction point once all appended batches are durable. */
+  #below = 1;
   #durableWrite: WriteNumber = 0;
   #reportedWrite: WriteNumber = 0;
   #failure: Failure | undefined;
@@ -129,6 +132,7 @@ export class ReplicaJournal implements Journal {
 
   append(batch: JournalBatch): WriteNumber {
     invariant(this.#phase === 'open', 'append was called on a journal that is not open');
+    this.#below = checkBatch(batch, Math.max(this.#below, this.#content.log.below));
     const apply = (): void => {
       applyBatch(this.writer.medium, this.#content, batch);
       this.#durableWrite++;

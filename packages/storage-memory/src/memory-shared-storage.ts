@@ -1,5 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { Failure, Journal, MemberId, ReplicaStorage, SharedStorage, StoredReplica } from '@quorate/interface';
+import { checkChunk } from '@quorate/interface/internal';
 import { emptyReplicaContent } from './memory-medium.ts';
 import type { MemoryContent, SharedContent } from './memory-medium.ts';
 import { DirectoryJournal, ReplicaJournal, SharedWriter } from './memory-shared-journal.ts';
@@ -42,7 +43,12 @@ class MemorySharedStorage extends MemoryStorage implements SharedStorage {
   createReplica({ member, description }: StoredReplica, ordinal: number, done: (failed?: Failure) => void): void {
     const { replicas } = this.#shared();
     invariant(!replicas.has(member), 'a replica was created twice');
-    this.#change(ordinal, () => replicas.set(member, { description, content: emptyReplicaContent() }), done);
+    checkChunk(description, 'description');
+    this.#change(
+      ordinal,
+      () => replicas.set(member, { description: new Uint8Array(description), content: emptyReplicaContent() }),
+      done,
+    );
   }
 
   dropReplica(member: MemberId, ordinal: number, done: (failed?: Failure) => void): void {

@@ -1,5 +1,6 @@
 import { failure, invariant } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
+import { checkChunk, checkSnapshotMeta } from '@quorate/interface/internal';
 import type { ReplicaContent } from './memory-medium.ts';
 
 /** Creates a snapshot store over the content of a replica. */
@@ -10,6 +11,7 @@ export function createMemorySnapshots(content: ReplicaContent): SnapshotStore {
       done(metas.sort((a, b) => b.index - a.index));
     },
     writer(meta, resume, done): void {
+      checkSnapshotMeta(meta);
       const chunks = resume ? (content.partials.get(meta.id) ?? []) : [];
       content.partials.set(meta.id, chunks);
       done(new MemorySnapshotWriter(content, meta, chunks));
@@ -42,7 +44,9 @@ class MemorySnapshotWriter implements SnapshotWriter {
 
   write(chunk: Uint8Array, done: (failed?: Failure) => void): void {
     invariant(!this.#closed, 'the snapshot writer is closed');
-    this.#chunks.push(chunk.slice());
+    checkChunk(chunk, 'a chunk');
+    // The `slice` of a `Buffer` would not copy.
+    this.#chunks.push(new Uint8Array(chunk));
     this.offset += chunk.length;
     done();
   }

@@ -25,6 +25,18 @@ it('implements the incarnation methods, which the suite treats as optional', () 
   expect(storage.readLives).toBeDefined();
 });
 
+it('copies the chunks of a snapshot, even from a Buffer, and refuses what is malformed', () => {
+  const storage = memoryStorage();
+  open(storage);
+  const writerOf = (meta: SnapshotMeta) => now((done) => storage.snapshots.writer(meta, false, done)) as SnapshotWriter;
+  const [writer, chunk] = [writerOf(sampleMeta(1)), Buffer.of(1)];
+  now((done) => writer.write(chunk, done));
+  chunk.fill(2);
+  expect(now((done) => writer.finish(crc32(Buffer.of(1), 0), done))).toEqual(sampleMeta(1, 1));
+  expect(() => writerOf(sampleMeta(-1))).toThrow("a snapshot's index must be");
+  expect(() => writerOf(sampleMeta(2)).write('abc' as never, () => undefined)).toThrow('must be a Uint8Array');
+});
+
 describe('a crash of the owner', () => {
   it('loses what was flushed but not yet durable, and nothing completes afterwards', () => {
     const medium = memoryMedium();

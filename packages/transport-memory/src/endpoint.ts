@@ -9,6 +9,7 @@ import {
   type TransportHandlers,
   type TransportPeer,
 } from '@quorate/interface';
+import { checkChunk, checkChunks } from '@quorate/interface/internal';
 import { MemoryLink, type Side } from './memory-link.ts';
 import type { Network } from './memory-network.ts';
 
@@ -40,6 +41,8 @@ export class Endpoint implements Transport {
         'this transport has been used, and can be started only once. Create a new one for each start.',
         'not-applied',
       );
+    // The hello is not needed before the first connection, so it may be set later.
+    if (handlers.hello !== undefined) checkChunk(handlers.hello, 'hello');
     const problem = this.network.register(this);
     if (problem === undefined) this.handlers = handlers;
     const failure = problem === undefined ? undefined : { code: 'E_ADDRESS_IN_USE', text: problem };
@@ -60,6 +63,7 @@ export class Endpoint implements Transport {
   }
 
   send(link: LinkId, _lane: Lane, chunks: readonly Uint8Array[]): boolean {
+    checkChunks(chunks, 'chunks');
     const found = this.links.get(link);
     // One queue serves all lanes. The contract promises no order between lanes, and an in-memory link needs no priorities.
     return found !== undefined && !this.closed && found.send(found.sideOf(this), chunks);

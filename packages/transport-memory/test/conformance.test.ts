@@ -4,6 +4,6 @@ import { describe, test } from 'vitest';
 import { memoryManifest, openMemoryHarness } from './fixtures/memory-harness.ts';
 
 describe.each(['reference', 'serialised'] as const)('a network in memory, %s', (mode) => {
-  const cases = transportSuite(() => openMemoryHarness(mode));
+  const cases = transportSuite(() => openMemoryHarness(mode), { checksCaller: true });
   for (const { title, skipped, run } of plan(cases, memoryManifest(mode))) test.skipIf(skipped)(title, run);
 });

@@ -7,5 +7,6 @@ describe.each([
   ['sockets of the kernel', openTcpHarness],
   ['fake sockets', openFakeTcpHarness],
 ] as const)('a transport over %s', (_name, open) => {
-  for (const { title, skipped, run } of plan(transportSuite(open), tcpManifest)) test.skipIf(skipped)(title, run);
+  for (const { title, skipped, run } of plan(transportSuite(open, { checksCaller: true }), tcpManifest))
+    test.skipIf(skipped)(title, run);
 });

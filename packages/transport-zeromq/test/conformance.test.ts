@@ -7,5 +7,6 @@ describe.each([
   ['sockets of ZeroMQ', openZeromqHarness],
   ['fake sockets', openFakeZeromqHarness],
 ] as const)('a transport over %s', (_name, open) => {
-  for (const { title, skipped, run } of plan(transportSuite(open), zeromqManifest)) test.skipIf(skipped)(title, run);
+  for (const { title, skipped, run } of plan(transportSuite(open, { checksCaller: true }), zeromqManifest))
+    test.skipIf(skipped)(title, run);
 });

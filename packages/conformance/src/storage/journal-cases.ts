@@ -1,6 +1,6 @@
 import { crc32, lastOf, noops, packPayloads, payloadOf, placeEntries } from '@quorate/interface';
 import type { EntryBatch, Storage } from '@quorate/interface';
-import { expectEqual, expectThat, unmet } from '../expectation.ts';
+import { expectEqual, expectThat, unmet, throwsUsage } from '../expectation.ts';
 import { succeeded, type OpenStorage, type StorageFixture } from './storage-fixture.ts';
 import { roundOf, sampleEntries, sampleMeta, textsOf } from './samples.ts';
 import type { StorageCase } from './storage-case.ts';
@@ -259,7 +259,9 @@ async function compacts(fixture: StorageFixture): Promise<void> {
 async function compactionStays(fixture: StorageFixture): Promise<void> {
   const instance = await fixture.start();
   await instance.write({ entries: [sampleEntries(1, ['a', 'b', 'c', 'd'])], compactBelow: 3, commit: 4 });
-  await instance.write({ entries: [sampleEntries(2, ['b', 'c'])], compactBelow: 2, commit: 4 });
+  // A journal may refuse the compacted entry or ignore it.
+  throwsUsage(() => instance.append({ entries: [sampleEntries(2, ['b', 'c'])], compactBelow: 2, commit: 4 }));
+  await instance.write({ compactBelow: 2, commit: 4 });
   const rule = 'entries below the highest compactBelow stay compacted, even if they are written again';
   expectEqual(await instance.readAll({ from: 2, to: 4 }), 'compacted', rule);
   expectEqual((await fixture.restart()).recovered.runs, [run(3, 4, 1)], rule);

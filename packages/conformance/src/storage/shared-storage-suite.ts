@@ -1,9 +1,10 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, ReplicaStorage, SharedStorage, Storage } from '@quorate/interface';
-import type { ConformanceCase } from '../conformance-case.ts';
+import type { ConformanceCase, SuiteOptions } from '../conformance-case.ts';
 import { expectPresent } from '../expectation.ts';
 import { crashCases } from './crash-cases.ts';
 import { journalCases } from './journal-cases.ts';
+import { misuseCases, sharedMisuseCases } from './misuse-cases.ts';
 import { sharedCases } from './shared-cases.ts';
 import { snapshotCases } from './snapshot-cases.ts';
 import type { SharedStorageHarness, StorageCapability, StorageHarness } from './storage-harness.ts';
@@ -14,7 +15,10 @@ import { storageSuite, withFixture } from './storage-suite.ts';
  * snapshots for another replica, and the rules that hold between replicas. `open` is called for each case and must return a harness over
  * empty data.
  */
-export function sharedStorageSuite(open: () => Promise<SharedStorageHarness>): readonly ConformanceCase<StorageCapability>[] {
+export function sharedStorageSuite(
+  open: () => Promise<SharedStorageHarness>,
+  options: SuiteOptions = {},
+): readonly ConformanceCase<StorageCapability>[] {
   const openReplica = async (): Promise<StorageHarness> => {
     const harness = await open();
     return {
@@ -26,13 +30,19 @@ export function sharedStorageSuite(open: () => Promise<SharedStorageHarness>): r
     };
   };
   return [
-    ...storageSuite(open).map((found) => ({ ...found, name: `the directory's replica: ${found.name}` })),
-    ...[...journalCases, ...crashCases, ...snapshotCases].map(({ name, needs, check }) => ({
-      name: `another replica: ${name}`,
+    ...storageSuite(open, options).map((found) => ({ ...found, name: `the directory's replica: ${found.name}` })),
+    ...[...journalCases, ...crashCases, ...snapshotCases, ...(options.checksCaller === true ? misuseCases : [])].map(
+      ({ name, needs, check }) => ({
+        name: `another replica: ${name}`,
+        needs,
+        run: () => withFixture(openReplica, check),
+      }),
+    ),
+    ...[...sharedCases, ...(options.checksCaller === true ? sharedMisuseCases : [])].map(({ name, needs, check }) => ({
+      name,
       needs,
-      run: () => withFixture(openReplica, check),
+      run: () => withFixture(open, check),
     })),
-    ...sharedCases.map(({ name, needs, check }) => ({ name, needs, run: () => withFixture(open, check) })),
   ];
 }
 

@@ -1,4 +1,4 @@
-import type { ConformanceCase, OptionalCapability } from '../conformance-case.ts';
+import type { ConformanceCase, OptionalCapability, SuiteOptions } from '../conformance-case.ts';
 import { expectThat } from '../expectation.ts';
 import { crashCases } from './crash-cases.ts';
 import { identityCases } from './identity-cases.ts';
@@ -7,6 +7,7 @@ import { StorageFixture } from './storage-fixture.ts';
 import type { OpenStorage } from './storage-fixture.ts';
 import { incarnationCases } from './incarnation-cases.ts';
 import { memberCases } from './member-cases.ts';
+import { misuseCases } from './misuse-cases.ts';
 import { snapshotCases } from './snapshot-cases.ts';
 import type { StorageCapability, StorageHarness } from './storage-harness.ts';
 
@@ -23,9 +24,12 @@ const cases = [...identityCases, ...memberCases, ...journalCases, ...incarnation
  * for (const { title, skipped, run } of plan(cases, { keepsPartials: true })) test(title, { skip: skipped }, run);
  * ```
  */
-export function storageSuite(open: () => Promise<StorageHarness>): readonly ConformanceCase<StorageCapability>[] {
+export function storageSuite(
+  open: () => Promise<StorageHarness>,
+  options: SuiteOptions = {},
+): readonly ConformanceCase<StorageCapability>[] {
   const offered = (): Promise<ReadonlySet<string>> => withFixture(open, async (fixture) => capabilitiesOf(await fixture.start()));
-  const planned = cases.map(({ name, needs, check }) => ({
+  const planned = [...cases, ...(options.checksCaller === true ? misuseCases : [])].map(({ name, needs, check }) => ({
     name,
     needs,
     run: async () => {

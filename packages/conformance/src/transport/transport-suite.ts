@@ -1,6 +1,7 @@
-import type { ConformanceCase } from '../conformance-case.ts';
+import type { ConformanceCase, SuiteOptions } from '../conformance-case.ts';
 import { frameCases } from './frame-cases.ts';
 import { linkCases } from './link-cases.ts';
+import { misuseCases } from './misuse-cases.ts';
 import { peerCases } from './peer-cases.ts';
 import { runCase } from './test-network.ts';
 import type { TransportCapability, TransportHarness } from './transport-harness.ts';
@@ -16,8 +17,11 @@ import type { TransportCapability, TransportHarness } from './transport-harness.
  * for (const { title, skipped, run } of plan(transportSuite(openHarness), manifest)) test(title, { skip: skipped }, run);
  * ```
  */
-export function transportSuite(open: () => Promise<TransportHarness>): readonly ConformanceCase<TransportCapability>[] {
-  return [...frameCases, ...linkCases, ...peerCases].map((one) => ({
+export function transportSuite(
+  open: () => Promise<TransportHarness>,
+  options: SuiteOptions = {},
+): readonly ConformanceCase<TransportCapability>[] {
+  return [...frameCases, ...linkCases, ...peerCases, ...(options.checksCaller === true ? misuseCases : [])].map((one) => ({
     name: one.name,
     needs: one.needs,
     run: () => runCase(open, one.check),

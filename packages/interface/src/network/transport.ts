@@ -23,7 +23,7 @@ export interface Transport {
   setPeers(peers: readonly TransportPeer[]): void;
   /**
    * Queues one frame, which is the concatenation of `chunks`. The caller must not modify the chunks afterwards. Returns false if
-   * the link has closed.
+   * the link has closed. A transport may throw a `TypeError` (`E_USAGE`) if `chunks` is not an array of `Uint8Array`.
    */
   send(link: LinkId, lane: Lane, chunks: readonly Uint8Array[]): boolean;
   /**

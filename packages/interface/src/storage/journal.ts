@@ -16,7 +16,10 @@ export interface JournalBatch {
   readonly snapshotMark?: SnapshotMeta;
   /** Removes the entries at and after this index (Raft, ZAB). It takes effect before `entries` are added. */
   readonly truncateFrom?: Index;
-  /** The entries to store. They may be at any indexes and leave holes. A later write to an index replaces the earlier one. */
+  /**
+   * The entries to store. Indexes count from 1, may leave holes, and must not be below the `compactBelow` of an earlier batch. A later write
+   * to an index replaces the earlier one.
+   */
   readonly entries: readonly EntryBatch[];
   /**
    * The core's hard state, such as Raft's term and vote, as bytes that the journal does not interpret. Absent if it has not
@@ -85,8 +88,16 @@ export const emptyRecovered: Recovered = Object.freeze({
 export interface Journal {
   /** Recovers the journal. It must complete before any other method is called. */
   open(done: (result: Recovered | Failure) => void): void;
-  /** Queues a batch and returns its write number, counting from 1. Nothing is written before `flush`. */
+  /**
+   * Queues a batch and returns its write number, counting from 1. Nothing is written before `flush`, and the batch must not change until it
+   * is durable. A journal may throw a `TypeError` (`E_USAGE`) for a batch that it could not recover, and then stays as it was.
+   */
   append(batch: JournalBatch): WriteNumber;
+  /**
+   * If true, `append` need not compare payloads with their checksums. The replica sets this, because it computes and verifies them itself.
+   * Default: false.
+   */
+  trustsChecksums?: boolean | undefined;
   /**
    * Writes all queued batches with one write and one sync (group commit). Batches that arrive during a sync share the next one,
    * which starts automatically.

@@ -94,6 +94,14 @@ class RecordingJournal implements Journal {
     this.journal.onFailure = listener;
   }
 
+  get trustsChecksums(): boolean | undefined {
+    return this.journal.trustsChecksums;
+  }
+
+  set trustsChecksums(isTrusted: boolean | undefined) {
+    this.journal.trustsChecksums = isTrusted;
+  }
+
   get onDamage(): Journal['onDamage'] {
     return this.journal.onDamage;
   }

@@ -128,7 +128,7 @@ export function createBatchEncoder(
     const body: Uint8Array[] = [];
     let end = headerBytes + metaBytes;
     if (copied) end = copyPayloads(staging, end, content.batches);
-    else for (const batch of content.batches) for (const run of batch.entries) body.push(...run.body);
+    else for (const batch of content.batches) for (const run of batch.entries) for (const chunk of run.body) body.push(chunk);
     const tail = end;
     const mark = tail + (bodyBytes - metaBytes - payload);
     const stop = mark + markBytes + zeros;

@@ -3,6 +3,7 @@ import type { Failure, IndexRange, Journal, JournalBatch, IncarnationProgress, R
 import { createBatchEncoder, sizeOf } from '../format/batch-encoder.ts';
 import type { BatchContent, BatchLocation, EncodedBatch } from '../format/batch-encoder.ts';
 import { headerBytes, markBytes } from '../format/batch-format.ts';
+import { checkAppend } from '../format/check-append.ts';
 import type { ScrubTarget } from '../scrub/scrub.ts';
 import { segmentTargets, snapshotTargets } from '../scrub/targets.ts';
 import { describeLog } from './describe-log.ts';
@@ -28,6 +29,7 @@ export class FileJournal implements Journal {
   onDurable: (write: WriteNumber) => void = () => undefined;
   onFailure: (failed: Failure) => void = () => undefined;
   onDamage: Journal['onDamage'];
+  trustsChecksums: boolean | undefined = false;
 
   readonly #context: JournalContext;
   readonly #log: SegmentLog<JournalState, EncodedBatch>;
@@ -37,6 +39,8 @@ export class FileJournal implements Journal {
   #queue: JournalBatch[] = [];
   #taken: JournalBatch[] = [];
   #lastWrite: WriteNumber = 0;
+  /** The compaction point once all appended batches are durable. */
+  #below = 1;
   #durableWrite: WriteNumber = 0;
   #reportedWrite: WriteNumber = 0;
   /** The oldest generation that is needed once the batch being written is durable. */
@@ -75,6 +79,8 @@ export class FileJournal implements Journal {
   append(batch: JournalBatch): WriteNumber {
     const { phase } = this.#log;
     invariant(phase === 'idle' || phase === 'writing' || phase === 'failed', 'append was called on a journal that is not open');
+    const crc32 = this.trustsChecksums === true ? undefined : this.#context.disk.crc32;
+    this.#below = checkAppend(batch, Math.max(this.#below, this.#log.state.index.below), crc32);
     if (phase !== 'failed') this.#queue.push(batch);
     return ++this.#lastWrite;
   }

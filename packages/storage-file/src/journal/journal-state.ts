@@ -148,7 +148,8 @@ export function applyDurable(
       state.grownBytes = encoded.bytes;
     }
     if (batch.truncateFrom !== undefined) state.index.truncate(batch.truncateFrom);
-    if (batch.hardState !== undefined) state.hardState = batch.hardState;
+    // Later segments repeat the hard state, and the caller may reuse its bytes from now on.
+    if (batch.hardState !== undefined) state.hardState = new Uint8Array(batch.hardState);
     if (batch.met !== undefined) for (const progress of batch.met) state.met.set(progress.member, progress);
     for (const entries of batch.entries) {
       const { first, count, kind, epoch } = entries;

@@ -1,5 +1,6 @@
 import { invariant, isFailure } from '@quorate/interface';
 import type { Failure, IncarnationProgress, IndexRange, Journal, JournalBatch, Recovered, WriteNumber } from '@quorate/interface';
+import { checkAppend } from '../format/check-append.ts';
 import type { Done } from '../io/whole-file.ts';
 import type { ReadDone } from '../journal/journal-reader.ts';
 import type { Appender, SharedJournal } from './shared-journal.ts';
@@ -10,10 +11,13 @@ export class ReplicaJournal implements Journal, Appender {
   onDurable: (write: WriteNumber) => void = () => undefined;
   onFailure: (failed: Failure) => void = () => undefined;
   onDamage: Journal['onDamage'];
+  trustsChecksums: boolean | undefined = false;
   protected readonly shared: SharedJournal;
   protected replica: ReplicaState;
   #phase: 'new' | 'opening' | 'open' | 'closed' = 'new';
   #lastWrite: WriteNumber = 0;
+  /** The compaction point once all appended batches are durable. */
+  #below = 1;
   #durableWrite: WriteNumber = 0;
   #reportedWrite: WriteNumber = 0;
   #failure: Failure | undefined;
@@ -38,6 +42,8 @@ export class ReplicaJournal implements Journal, Appender {
 
   append(batch: JournalBatch): WriteNumber {
     invariant(this.#phase === 'open', 'append was called on a journal that is not open');
+    const crc32 = this.trustsChecksums === true ? undefined : this.shared.crc32;
+    this.#below = checkAppend(batch, Math.max(this.#below, this.replica.log.index.below), crc32);
     this.shared.append(this.replica, batch, this);
     return ++this.#lastWrite;
   }

@@ -1,5 +1,6 @@
 import { at, failure, invariant, isFailure, lastOf, payloadBytes } from '@quorate/interface';
 import type {
+  Crc32,
   EntryBatch,
   Failure,
   IndexRange,
@@ -9,6 +10,7 @@ import type {
   Recovered,
   StoredReplica,
 } from '@quorate/interface';
+import { checkChunk } from '@quorate/interface/internal';
 import { sizeOf } from '../format/batch-encoder.ts';
 import type { BatchLocation } from '../format/batch-encoder.ts';
 import { headerBytes, sharedVersion } from '../format/batch-format.ts';
@@ -89,6 +91,10 @@ export class SharedJournal {
     return this.#log.state;
   }
 
+  get crc32(): Crc32 {
+    return this.#context.disk.crc32;
+  }
+
   get ordinal(): number {
     return Math.max(this.#ordinal, this.state.ordinal);
   }
@@ -134,6 +140,7 @@ export class SharedJournal {
 
   create({ member, description }: StoredReplica, ordinal: number, done: Done): void {
     invariant(!this.state.replicas.has(member), 'a replica was created twice');
+    checkChunk(description, 'description');
     this.#change(member, description, ordinal, done);
   }
 
