@@ -285,7 +285,7 @@ test('a storage without unbindProtocol restarts with its first protocol as the c
     });
   const member = await open();
   await cluster.world.run(member.changeProtocol('zab').then(() => member.close()));
-  expect((await open()).status().protocol).toBe('zab');
+  expect((await open()).status()).toMatchObject({ protocol: 'zab', identity: { protocol: 'zab' } });
 });
 
 test.each(['first', 'later'])(

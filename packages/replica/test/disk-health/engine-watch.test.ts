@@ -13,3 +13,30 @@ test('a preload that hangs is not hidden by the preloads of other commands', () 
   watch.preloaded(slab.subarray(0, 4), true);
   expect(watch.status().waitsFor).toBeUndefined();
 });
+
+test.each([
+  ['preload', true, 1],
+  ['preload', false, 0],
+  ['call', true, 0],
+])('after sixty checks of a %s, a member (leading: %s) tries %i handovers', (kind, leading, expected) => {
+  let [check, handovers] = [() => {}, 0];
+  const host = { at: (_ms, run) => ((check = run), { cancel() {} }) };
+  const diskHealth = { checkMs: 100, note() {}, engineWaited() {}, handOverUnsettled: () => handovers++ };
+  const member = {
+    leading,
+    alive: true,
+    now: () => 0,
+    log() {},
+    post: (task) => task(),
+    diskHealth,
+    options: { host, stateMachine: {} },
+  };
+  const watch = new EngineWatch(member, {}, { isFull: false });
+  const command = new Uint8Array(4);
+  if (kind === 'call') watch.calling('checkpoint');
+  for (let i = 0; i < 61; i++) {
+    if (kind === 'preload') watch.preloaded(command, false);
+    check();
+  }
+  expect(handovers).toBe(expected);
+});
