@@ -9,3 +9,4 @@ export { checkpointPrefix, isCheckpointId, isOwnSnapshotId } from './durable/che
 export { invalidOptions } from './validation/options.ts';
 export { withoutPeers } from './storage/without-peers.ts';
 export { checkBatch, checkChunk, checkChunks, checkSnapshotMeta } from './validation/writes.ts';
+export { firstScrubDelayMs } from './storage/first-scrub.ts';

@@ -49,7 +49,8 @@ export interface DurableState {
   /**
    * Verifies the next part of the stored data, and begins anew after the last. It must not block for long. It runs beside all other calls,
    * and need not call back after `close`. A failure with the code `E_DATA_DAMAGED` counts as damage if the next call, which must verify the
-   * same part, repeats it. Without this method, damage is noticed only when the data is needed.
+   * same part, repeats it. Without this method, damage is noticed only when the data is needed. If a pass may take longer than a
+   * process lives, store the position, or begin at a random one.
    */
   scrub?(done: (step: ScrubStep | Failure) => void): void;
   /** Closes the engine, and discards the changes since the last checkpoint. */

@@ -1,6 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Checkpoint, DurableState, Failure, Index, SnapshotMeta } from '@quorate/interface';
-import { checkpointPrefix } from '@quorate/interface/internal';
+import { checkpointPrefix, firstScrubDelayMs } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import { EngineWatch } from '../disk-health/engine-watch.ts';
 import type { Member } from '../member.ts';
@@ -172,7 +172,8 @@ export class Checkpoints<M> {
       // Members that start together should not read together, nor should the groups of a node.
       const { self, host, scrubIntervalMs } = member.options;
       const early = member.share === undefined ? (((self % 1009) * goldenRatio) % 1) / 2 : host.random();
-      this.scrub.begin(scrubIntervalMs * (1 - early));
+      // A random time in the whole interval gives each group its share of passes, however often the node restarts.
+      this.scrub.begin((member.share === undefined ? firstScrubDelayMs(scrubIntervalMs) : scrubIntervalMs) * (1 - early));
     }
     const isFree = (): boolean => !this.isTaking && !exports.isOpening && !apply.paused && marking.isBetweenCommands;
     exports.proceed(isFree() ? this.last : undefined, marking.calls.areWaiting);

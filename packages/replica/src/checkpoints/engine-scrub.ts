@@ -1,5 +1,6 @@
 import { isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Failure, Host, ScrubEvent, ScrubStep } from '@quorate/interface';
+import { firstScrubDelayMs } from '@quorate/interface/internal';
 
 /** About 4 MiB a second, as for the storage's files. */
 const bytesPerMs = 4096;
@@ -36,7 +37,7 @@ export class EngineScrub {
     this.setup = setup;
   }
 
-  begin(delayMs: number = this.setup.intervalMs): void {
+  begin(delayMs: number = firstScrubDelayMs(this.setup.intervalMs)): void {
     this.after(delayMs, () => this.read(false));
   }
 
@@ -63,7 +64,7 @@ export class EngineScrub {
   private failed(damage: Failure): void {
     const { report, replace, rank } = this.setup;
     if (damage.code !== 'E_DATA_DAMAGED') {
-      this.begin();
+      this.begin(this.setup.intervalMs);
       return report({ type: 'skipped', text: `${damage.code}: the scrub could not check the engine: ${damage.text}` });
     }
     this.hasFoundDamage = true;

@@ -139,7 +139,7 @@ describe('the scrub of an engine', () => {
     let calls = 0;
     const scrub: DurableState['scrub'] = (done) => done(++calls === 2 ? damage : { bytes: 4_096_000, isLast: calls === 4 });
     const { world, node } = single({ scrub }, { scrubIntervalMs: 60_000 });
-    world.until(() => calls === 1, 'a pass', 61_000);
+    world.until(() => calls === 1, 'a pass soon after the start', 7000);
     world.pass(1900);
     expect(calls).toBe(3);
     world.pass(50_000);

@@ -120,7 +120,7 @@ export class NodeEngine {
   private scrubOf(store: RecordStore, { node }: Shards): EngineScrub | undefined {
     const { host, hasSelfRepair, scrubIntervalMs: intervalMs = defaultScrubIntervalMs } = this.setup;
     if (intervalMs === 0) return undefined;
-    const step = scrubSteps(store);
+    const step = scrubSteps(store, () => host.random());
     const replicas = () => [...node.replicas.all()].flatMap(({ state, replica }) => (state === 'running' && replica) || []);
     const rankOf = ({ hooks }: Pick<typeof node.directoryReplica, 'hooks'>): number =>
       hooks?.replaceRank?.() ?? Number.POSITIVE_INFINITY;

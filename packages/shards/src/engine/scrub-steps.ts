@@ -10,10 +10,19 @@ const [beforeRecords, afterRecords] = [
   { start: 's', end: '\u00FF' },
 ];
 
-/** Returns a function that reads the next part of a node's database, which verifies whatever it reads. */
-export function scrubSteps(store: RecordStore): () => ScrubStep | Failure {
+/**
+ * Returns a function that reads the next part of a node's database, which verifies whatever it reads. A pass may take longer than a process
+ * lives, so the passes of each process begin at a random partition, and wrap around.
+ */
+export function scrubSteps(store: RecordStore, random: () => number): () => ScrubStep | Failure {
   let cursor = '';
+  let origin: string | undefined;
+  let hasWrapped = false;
   return () => {
+    if (origin === undefined) {
+      const starts = ['', ...store.sweeper.inUse];
+      cursor = origin = starts[Math.floor(random() * starts.length)] ?? '';
+    }
     const range = rangeAt(cursor, store.sweeper.inUse);
     const isOver = store.timer(1);
     let bytes = 0;
@@ -27,8 +36,12 @@ export function scrubSteps(store: RecordStore): () => ScrubStep | Failure {
     } catch (error) {
       return store.database.failureOf(error);
     }
-    const isLast = range === afterRecords;
-    cursor = isLast ? '' : range.end;
+    cursor = range === afterRecords ? '' : range.end;
+    const isOverrun = hasWrapped && cursor === '';
+    hasWrapped ||= cursor === '';
+    // The cursor can miss the origin if partitions are dropped meanwhile.
+    const isLast = isOverrun || (hasWrapped && rangeAt(cursor, store.sweeper.inUse).start >= origin);
+    if (isLast) [cursor, hasWrapped] = [origin, false];
     return { bytes, isLast };
   };
 }

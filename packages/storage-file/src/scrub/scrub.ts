@@ -1,5 +1,6 @@
 import { isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Disk, Failure, ScrubEvent } from '@quorate/interface';
+import { firstScrubDelayMs } from '@quorate/interface/internal';
 import { loop } from '../io/loop.ts';
 import type { Done } from '../io/whole-file.ts';
 import type { JournalContext } from '../journal/segment.ts';
@@ -52,7 +53,7 @@ export class Scrub {
 
   begin(): void {
     for (const target of this.#targets()) if (target.damage !== undefined) this.#found(target, target.damage);
-    this.#after(this.#intervalMs, () => this.#pass());
+    this.#after(firstScrubDelayMs(this.#intervalMs), () => this.#pass());
   }
 
   /** Has a file repaired at once in which another reader has met damage. */
