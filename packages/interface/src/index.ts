@@ -100,6 +100,7 @@ export type {
   SnapshotChunk,
   SnapshotRead,
   StateHash,
+  ClockReading,
   HistoryReport,
   PrepareFailed,
 } from './network/runtime-messages.ts';

@@ -4,15 +4,15 @@ import type { Index } from './identifiers.ts';
 /** The log position and time of a command, which are the same on every member. A state machine must read no other clock. */
 export interface Stamp {
   /**
-   * Cluster time, in milliseconds. It never decreases along the log, and stands still while there is no leader. Use it for
-   * timeouts and expiry.
+   * Cluster time, in milliseconds. Use it for timeouts and expiry. It never decreases along the log, never runs ahead of real time, and
+   * stands still while there is no leader. A change of leader or a restart can lose about 10 s more (docs/concepts/guarantees.md).
    */
   readonly clusterMs: number;
   /** The wall-clock time at which the leader proposed the command. Use it for display only. */
   readonly wallMs: number;
   /**
    * The number of this command, counted since the cluster began. Unlike `index`, it does not count no-ops and configuration
-   * entries.
+   * entries. The replica's own entries, such as those that record the time, leave gaps.
    */
   readonly ordinal: number;
   /** The log index of the command. */
@@ -106,6 +106,8 @@ export interface StateMachine {
    * {@link Tenure} when this member may begin, and with undefined when it must stop at once.
    */
   duties?(tenure: Tenure | undefined): void;
+  /** If false, an idle leader writes no entries to record the time, so restarts can lose any amount of cluster time. Default: true. */
+  readonly usesTime?: boolean | undefined;
   /**
    * Returns a reader of the state as it is now. Commands continue to be applied while it is read, and must not affect its
    * content. Use a format that version `versionInForce` can read, because the snapshot may be sent to members that support no
@@ -253,6 +255,13 @@ export interface Tenure {
   readonly number: number;
   /** Returns the leader's monotonic time, in milliseconds. */
   readonly now: () => number;
+  /** Returns the cluster time of the last applied entry. A replica always sets this field. */
+  readonly clusterMs?: (() => number) | undefined;
+  /**
+   * Returns the cluster time from the command with this ordinal to the last applied entry, counted from the cluster's first tenure at the
+   * earliest. It is never too high, and too low by up to 30 s or a quarter. Members may disagree on it. A replica always sets this field.
+   */
+  readonly ageMs?: ((ordinal: number) => number) | undefined;
   /**
    * Proposes a command that is fenced by this tenure: if a newer tenure precedes it in the log, all members skip it without
    * calling `apply`. The proposal may be lost without notice, so repeat it if it has not been applied after a while.

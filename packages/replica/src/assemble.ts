@@ -5,7 +5,6 @@ import { StateComparison } from './apply/state-comparison.ts';
 import { StateCapture } from './backup/state-capture.ts';
 import { NativeClientServer } from './clients/native-client-server.ts';
 import { CallerCommands } from './commands/caller-commands.ts';
-import { ClusterClock } from './commands/cluster-clock.ts';
 import { DrainingLink } from './commands/draining-link.ts';
 import { ForwardedBatches } from './commands/forwarded-batches.ts';
 import { Forwarding } from './commands/forwarding.ts';
@@ -37,6 +36,8 @@ import { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import { SnapshotServe } from './snapshots/snapshot-serve.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
 import { Startup } from './startup.ts';
+import { ClusterClock } from './time/cluster-clock.ts';
+import { TimeRecorder } from './time/time-recorder.ts';
 import { Turn } from './turn.ts';
 import { VersionNegotiator } from './versions/version-negotiator.ts';
 
@@ -80,13 +81,14 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const tenures = new TenureManager(member, apply, proposals);
   const versions = new VersionNegotiator<M>(base);
   const comparison = new StateComparison<M>(base);
+  const time = new TimeRecorder<M>(base);
   const catchUp = new CatchUp<M>(base);
   const membership = new Membership<M>({ roster: member.roster, catchUp, isSealing, ...base });
   const { cutLink } = membership.leadership;
   const clientServer = options.clientTransport && new NativeClientServer<M>(options.clientTransport, base, cutLink);
   const [repair, draining, journalWatch] = [new DamageRepair(base), new DrainingLink(base), new JournalWatch(base)];
   const removed = new RemovedMembers<M>({ catchUp, ...base });
-  const services = { removed, tenures, versions, comparison, catchUp, membership, clientServer, repair, draining, ...base };
+  const services = { removed, tenures, versions, comparison, time, catchUp, membership, clientServer, repair, draining, ...base };
 
   const driver = new CoreDriver<M>(services);
   const receive = (link: LinkId, frame: Uint8Array): void => turn.receive(link, frame);
@@ -96,7 +98,7 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const shutdown: Shutdown<M> = new Shutdown({ startup, stopComponents: () => components.end('stopped'), ...services });
   // The groups of a node keep their protocol.
   const eras = member.share === undefined ? new Eras<M>({ driver, startup, ...services }) : undefined;
-  const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands());
+  const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands() || base.clock.holdsCommands());
   const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
   const [commands, captures] = [new CallerCommands(proposals, tenures), new StateCapture<M>(services)];
   const all = { driver, journalWatch, startup, shutdown, eras, forwarded, serve, campaign, commands, captures, ...services };
@@ -136,7 +138,7 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const pull = new SnapshotPull(member, links, snapshots);
   const throttle = new LearnerThrottle(member, apply);
   const forwarding = new Forwarding(member, links);
-  const clock = new ClusterClock();
+  const clock = new ClusterClock(apply);
   const [disk, engineWatch] = [snapshots.guard, snapshots.checkpoints?.watch];
   const proposals = new Proposals<M>({ member, features, apply, links, writer, waiters, clock, forwarding, disk, engineWatch });
   const isJoining = (): boolean => later().membership.joining.isActive;

@@ -10,6 +10,7 @@ import type { Shutdown } from './shutdown.ts';
 import type { LearnerThrottle } from './snapshots/learner-throttle.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Startup } from './startup.ts';
+import type { TimeRecorder } from './time/time-recorder.ts';
 import type { VersionNegotiator } from './versions/version-negotiator.ts';
 
 interface ControlParts<M> {
@@ -19,6 +20,7 @@ interface ControlParts<M> {
   readonly startup: Uses<Startup<M>, 'proceed'>;
   readonly links: Uses<Links<M>, 'history'>;
   readonly versions: Uses<VersionNegotiator<M>, 'proceed'>;
+  readonly time: Uses<TimeRecorder<M>, 'proceed'>;
   readonly membership: Uses<Membership<M>, 'leadership' | 'adoptApplied' | 'proceed'>;
   readonly eras: Uses<Eras<M>, 'proceed'> | undefined;
   readonly draining: DrainingLink<M>;
@@ -73,6 +75,7 @@ export class ControlPlane<M> {
     startup.proceed();
     links.history.proceed();
     versions.proceed(now);
+    this.parts.time.proceed(now);
     membership.proceed(now);
     membership.leadership.cutLink.proceed(now);
   };

@@ -9,7 +9,6 @@ import {
   type WriteNumber,
 } from '@quorate/interface';
 import type { Apply } from './apply/apply.ts';
-import type { ClusterClock } from './commands/cluster-clock.ts';
 import type { DrainingLink } from './commands/draining-link.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { TenureManager } from './commands/tenure-manager.ts';
@@ -24,12 +23,13 @@ import type { Reads } from './reads/reads.ts';
 import type { LearnerThrottle } from './snapshots/learner-throttle.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
+import type { ClusterClock } from './time/cluster-clock.ts';
 
 interface DriverParts<M> {
   readonly member: Member<M>;
   readonly writer: Uses<JournalWriter<M>, 'durable' | 'append' | 'restart' | 'configCommitted'>;
   readonly links: Uses<Links<M>, 'outbox' | 'watch' | 'linkOf' | 'endLater' | 'sendCore' | 'sendCoreLater' | 'flush'>;
-  readonly apply: Uses<Apply<M>, 'clusterMs' | 'commit' | 'release'>;
+  readonly apply: Uses<Apply<M>, 'commit' | 'release'>;
   readonly clock: ClusterClock;
   readonly proposals: Uses<
     Proposals<M>,
@@ -169,15 +169,14 @@ export class CoreDriver<M> {
   }
 
   private roleChanged(change: RoleChange): void {
-    const { member, links, clock, apply, proposals, tenures, reads } = this.parts;
+    const { member, links, clock, proposals, tenures, reads } = this.parts;
     const before = member.role;
     const toLeader = before?.leader === undefined ? undefined : links.linkOf(before.leader);
     if (toLeader !== undefined) proposals.inDoubt.awaitRefusals(toLeader, links.watch.answersUntilMs);
     const role = member.adoptRole(change);
     const wasSettled = before?.role === 'leader' && before.settled;
     const isSettled = role.role === 'leader' && role.settled;
-    if (isSettled && !wasSettled) clock.begin(apply.clusterMs, member.now());
-    if (!isSettled) clock.end();
+    clock.roleChanged(role, member.now());
     proposals.resume();
     reads.resume();
     const sameEpoch = before?.epoch.round === role.epoch.round && before.epoch.owner === role.epoch.owner;

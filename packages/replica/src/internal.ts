@@ -36,3 +36,5 @@ export { forceAfterCheck } from './backup/force-storage.ts';
 export type { ForceCheck } from './backup/force-storage.ts';
 export { readOnlyIdentity, takeInventory } from './incarnations/inventory.ts';
 export { decodeHead } from './checkpoints/checkpoint-head.ts';
+export { TimeMarks } from './time/time-marks.ts';
+export { InheritedSilences, minSharedSilenceMs } from './membership/inherited-silences.ts';

@@ -51,6 +51,7 @@ export class MemberRuntime<M> implements Replica {
       ...(eras && { changeProtocol: eras.begin.bind(eras) }),
       disk: snapshots.guard,
       diskStall: member.diskHealth,
+      ageMs: (ordinal) => apply.marks.ageMs(ordinal, apply.clusterMs),
       replaceRank: () => member.diskHealth.replaceRank(),
       logError: (text) => member.log('error', text),
       progress: () => ({

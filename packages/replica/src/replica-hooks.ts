@@ -78,6 +78,8 @@ export interface ReplicaHooks {
   };
   /** This member's place in the order in which damaged copies are given up, or Infinity while the others need it. */
   replaceRank?(): number;
+  /** Does what `Tenure.ageMs` does, on any member. It returns 0 in a cluster that has never run a leader task. */
+  ageMs?(ordinal: number): number;
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

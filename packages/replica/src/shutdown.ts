@@ -14,6 +14,7 @@ import type { StopOptions } from './replica.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
+import type { TimeRecorder } from './time/time-recorder.ts';
 
 /** The components of the member that `Shutdown` uses. */
 export interface ShutdownParts<M> {
@@ -29,6 +30,7 @@ export interface ShutdownParts<M> {
   readonly pull: Uses<SnapshotPull<M>, 'cancel'>;
   readonly clientServer: Uses<NativeClientServer<M>, 'flush'> | undefined;
   readonly startup: Uses<Startup<M>, 'listening' | 'closeStorage' | 'done'>;
+  readonly time: Uses<TimeRecorder<M>, 'beforeStop' | 'isOverdue'>;
   readonly stopComponents: () => void;
 }
 
@@ -37,6 +39,7 @@ export interface ShutdownParts<M> {
  * one must not delay the shutdown.
  */
 const newLeaderTimeoutMs = 100;
+const recordTimeoutMs = 500;
 
 /**
  * Shuts a member down gracefully: it refuses new requests, transfers leadership, waits for requests in flight, and then closes
@@ -51,6 +54,8 @@ export class Shutdown<M> {
   /** The time until which to wait for the new leader. Undefined until this member has stepped down. */
   private newLeaderDueMs: number | undefined;
   private awaitsNewLeader = false;
+  /** The time until which to wait for the entry that records a quiet period. Undefined if none is expected. */
+  private recordDueMs: number | undefined;
 
   constructor(parts: ShutdownParts<M>) {
     this.parts = parts;
@@ -82,6 +87,8 @@ export class Shutdown<M> {
       if (!wasRunning) return;
       proposals.refusals.giveUpWaiting('this member began to shut down');
       this.parts.forwarding.refuseAllFurther();
+      if (options.handOver && this.parts.time.beforeStop())
+        this.recordDueMs = member.now() + scaledWaitMs(recordTimeoutMs, member.protocols.core.electionTimeoutMs);
       if (options.handOver && !hasFixedLeader(member.protocols.core)) this.beginTransfer();
     });
   }
@@ -118,12 +125,14 @@ export class Shutdown<M> {
     this.awaitsNewLeader = member.role?.leader === undefined && now < (this.newLeaderDueMs ?? now);
     const transferDone = this.transferTarget === undefined || !(member.leading || this.awaitsNewLeader);
     const finished = proposals.waiters.pending === 0 && reads.pending === 0 && apply.unapplied === 0;
-    if ((transferDone && finished) || now >= this.deadlineMs) this.close();
+    if (now >= (this.recordDueMs ?? now) || !this.parts.time.isOverdue) this.recordDueMs = undefined;
+    if ((transferDone && finished && this.recordDueMs === undefined) || now >= this.deadlineMs) this.close();
   }
 
   get controlDeadlineMs(): number {
     if (this.parts.member.state !== 'stopping') return Number.POSITIVE_INFINITY;
-    return this.awaitsNewLeader ? Math.min(this.deadlineMs, this.newLeaderDueMs ?? this.deadlineMs) : this.deadlineMs;
+    const dueMs = Math.min(this.deadlineMs, this.recordDueMs ?? this.deadlineMs);
+    return this.awaitsNewLeader ? Math.min(dueMs, this.newLeaderDueMs ?? dueMs) : dueMs;
   }
 
   private close(): void {

@@ -18,6 +18,7 @@ import type { Shutdown } from './shutdown.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
+import type { ClusterClock } from './time/cluster-clock.ts';
 import type { VersionNegotiator } from './versions/version-negotiator.ts';
 import { TurnTimer } from './turn-timer.ts';
 
@@ -31,6 +32,7 @@ interface TurnParts<M> {
   readonly journalWatch: JournalWatch<M>;
   readonly links: Links<M>;
   readonly apply: Apply<M>;
+  readonly clock: ClusterClock;
   readonly proposals: Proposals<M>;
   readonly versions: VersionNegotiator<M>;
   readonly eras: Eras<M> | undefined;
@@ -136,7 +138,7 @@ export class Turn<M> {
   };
 
   private turn(): void {
-    const { member, control, driver, proposals, versions, eras, reads, snapshots, links } = this.parts;
+    const { member, control, driver, proposals, clock, eras, reads, snapshots, links } = this.parts;
     member.counters.turns += 1;
     snapshots.guard.update();
     this.takeInbox();
@@ -154,7 +156,7 @@ export class Turn<M> {
     if (now >= driver.nextDeadlineMs()) member.step({ type: 'wake' });
     control.visit(control.beforeCommands, now);
 
-    const isHeld = versions.holdsCommands();
+    const isHeld = this.holdsCommands();
     if (eras?.sealing.isActive !== true) {
       if (!isHeld) proposals.flush(now);
       reads.flush(now);
@@ -163,6 +165,7 @@ export class Turn<M> {
     if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
     if (!member.alive) return;
 
+    clock.follow(now);
     control.visit(control.afterCommands, now);
     this.parts.journalWatch.checkLag(now);
     reads.answer();
@@ -172,7 +175,11 @@ export class Turn<M> {
 
     this.workInBackground();
     control.visit(control.stopping, now);
-    if (member.alive) this.planNext(now, isHeld && !versions.holdsCommands());
+    if (member.alive) this.planNext(now, isHeld && !this.holdsCommands());
+  }
+
+  private holdsCommands(): boolean {
+    return this.parts.versions.holdsCommands() || this.parts.clock.holdsCommands();
   }
 
   /** Runs after all latency-sensitive work. */

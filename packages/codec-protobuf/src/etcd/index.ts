@@ -129,6 +129,7 @@ export {
   StoredLease,
   StoredRole,
   StoredSettings,
+  StoredTimes,
   StoredToken,
   StoredUser,
   TxnRequest,

@@ -2,6 +2,8 @@ import { sameEpoch } from '@quorate/interface';
 import type { Epoch, RoleChange } from '@quorate/interface';
 import type { ReplicaEvent } from '@quorate/replica';
 import { isPartitionMachineKey } from '../directory/partition-names.ts';
+import { InheritedSilences } from '@quorate/replica/internal';
+import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedEvent, HostedReplica } from '../replicas/hosted-replica.ts';
 import { Announcer } from './announcer.ts';
@@ -23,6 +25,7 @@ export class Controller {
   private readonly journalLimits: JournalLimits;
   private readonly announcer: Announcer;
   private readonly unwatch: readonly (() => void)[];
+  private readonly silences = new InheritedSilences();
   private leading: { readonly epoch: Epoch; readonly task: PlacementTask } | undefined;
   private isStopped = false;
 
@@ -40,12 +43,17 @@ export class Controller {
         this.leading?.task.wake();
       }),
       network.watch((node, isUp) => {
+        this.silences.forget(node);
         this.reporter.onConnection(node);
         this.leading?.task.onConnection(node, isUp);
       }),
       replicas.watch((hosted, event) => this.onReplicaEvent(hosted, event)),
     ];
     requests.serve<Report, boolean>('report', (report, reply, from) => reply(this.leading?.task.onReport(from, report) ?? false));
+    requests.serve<readonly [NodeId, number][], null>('silences', (silences, reply) => {
+      this.silences.replace(silences, host.monotonicMs());
+      reply(null);
+    });
     requests.serve<null, Report>('status', (_body, reply) => reply(reportOf(context)));
     requests.serve<readonly Transfer[], null>('transfer', (transfers, reply) => {
       const deadlineMs = host.monotonicMs() + 2 * context.electionTimeoutMs;
@@ -75,7 +83,7 @@ export class Controller {
     this.reporter.onLeader(leader, epoch);
     if (role === 'leader' && this.leading !== undefined && sameEpoch(epoch, this.leading.epoch)) return this.leading.task.wake();
     this.leading?.task.stop();
-    this.leading = role === 'leader' ? { epoch, task: new PlacementTask(this.context) } : undefined;
+    this.leading = role === 'leader' ? { epoch, task: new PlacementTask(this.context, this.silences) } : undefined;
   }
 
   private onReplicaEvent(hosted: HostedReplica, event: HostedEvent): void {

@@ -1,5 +1,5 @@
 import type { Config, MemberId } from '@quorate/interface';
-import { successorOf } from '@quorate/replica/internal';
+import { type InheritedSilences, minSharedSilenceMs, successorOf } from '@quorate/replica/internal';
 import type { Command } from '../directory/commands.ts';
 import { proposeAll } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
@@ -22,7 +22,7 @@ const entriesPerRun = 16;
 
 /**
  * The task of the directory's leader: it runs the placer whenever something has changed, and starts its steps. Each leadership has its own
- * instance, so that a leader acts only on its own observations.
+ * instance, which inherits nothing but the time for which nodes have been silent.
  */
 export class PlacementTask {
   private readonly context: ControlContext;
@@ -38,14 +38,18 @@ export class PlacementTask {
   private readonly stopping = new Set<NodeId>();
   /** The nodes that send reports by themselves. */
   private readonly reporting = new Set<NodeId>();
+  private readonly inherited: InheritedSilences;
+  private readonly sharing: Alarm;
   private nextPollMs = 0;
   private deadNodes: readonly NodeId[] = [];
   private entriesInFlight = 0;
   private isChangingDirectory = false;
   private earliestRunMs = 0;
 
-  constructor(context: ControlContext) {
+  constructor(context: ControlContext, inherited: InheritedSilences) {
     this.context = context;
+    this.inherited = inherited;
+    this.sharing = new Alarm(context.host, () => this.shareSilences());
     this.alarm = new Alarm(context.host, () => this.run());
     this.transfers = new Backoff(2 * context.electionTimeoutMs);
     this.replacements = new Backoff(2 * context.electionTimeoutMs);
@@ -65,7 +69,10 @@ export class PlacementTask {
 
   private take(node: NodeId, report: Report): boolean {
     if (report.isStopping === true) this.stopping.add(node);
-    for (const reached of report.reachable) this.silentSinceMs.delete(reached);
+    for (const reached of report.reachable) {
+      this.silentSinceMs.delete(reached);
+      this.inherited.forget(reached);
+    }
     this.wake();
     return this.observations.take(node, report);
   }
@@ -76,11 +83,13 @@ export class PlacementTask {
     this.stopping.delete(node);
     this.reporting.delete(node);
     this.transfers.resetAll();
+    if (isUp) this.shareSilences();
     this.wake();
   }
 
   stop(): void {
     this.alarm.stop();
+    this.sharing.stop();
   }
 
   private run(): void {
@@ -144,11 +153,13 @@ export class PlacementTask {
 
   private watchNodes({ members }: Config, now: number): void {
     const { healAfterMs } = this.context.options;
+    // The other nodes get time to report that they reach a node, however long it has been silent before.
+    const maxInheritedMs = Math.max(0, healAfterMs - 2 * this.context.electionTimeoutMs);
     const silent = members.filter(({ id }) => !this.isUp(id) && !this.observations.isReached(id));
     for (const node of this.silentSinceMs.keys()) if (!silent.some(({ id }) => id === node)) this.silentSinceMs.delete(node);
     const dead: NodeId[] = [];
     for (const { id, name } of silent) {
-      const sinceMs = this.silentSinceMs.get(id) ?? now;
+      const sinceMs = this.silentSinceMs.get(id) ?? now - Math.min(this.inherited.silentMs(id, now), maxInheritedMs);
       this.silentSinceMs.set(id, sinceMs);
       if (now < sinceMs + healAfterMs) this.alarm.set(sinceMs + healAfterMs);
       else {
@@ -161,6 +172,20 @@ export class PlacementTask {
       }
     }
     this.deadNodes = dead;
+    if (silent.length > 0) this.sharing.setIn(minSharedSilenceMs);
+  }
+
+  /** Tells the possible successors. A lost request is made up for by the next one, and older releases refuse it. */
+  private shareSilences(): void {
+    const { host, requests, directoryReplica, electionTimeoutMs } = this.context;
+    const now = host.monotonicMs();
+    if (this.silentSinceMs.size > 0) this.sharing.setIn(minSharedSilenceMs);
+    const silences = [...this.silentSinceMs].flatMap(([id, sinceMs]) =>
+      now < sinceMs + minSharedSilenceMs ? [] : [[id, now - sinceMs]],
+    );
+    if (silences.length === 0) return;
+    for (const id of directoryReplica.status().config.voters)
+      if (this.isUp(id)) requests.ask(id, 'silences', silences, now + electionTimeoutMs, () => {});
   }
 
   private viewOf(record: GroupRecord, now: number): PlacerGroup {

@@ -14,6 +14,7 @@ const malformed: Refusal = { code: 'E_USAGE', text: 'the directory does not know
 export class DirectoryMachine implements StateMachine, DirectoryView {
   readonly name: string = 'quorate-directory';
   readonly version: number = 2;
+  readonly usesTime: boolean = false;
   versionInForce = 1;
   private state = new DirectoryState();
   private readonly listeners = new Set<(group: GroupId | undefined) => void>();

@@ -72,6 +72,8 @@ export interface ChangeRefused {
 export interface ProgressRequest {
   readonly kind: 'progress-asked';
   readonly round: number;
+  /** The voter that the leader has suspected for longest, so that its successor goes on counting. Older releases ignore it. */
+  readonly suspect?: { readonly member: MemberId; readonly silentMs: number };
 }
 
 /** The reply to a {@link ProgressRequest}. */

@@ -29,6 +29,7 @@ export type RuntimeMessage =
   | KnownIncarnations
   | IncarnationsAgreed
   | StateHash
+  | ClockReading
   | HistoryReport
   /** A step of a change of protocol, which follows as JSON. */
   | { readonly kind: 'era' }
@@ -296,3 +297,10 @@ export interface ClientResults {
  * whatever the serving member has applied, which may be stale; etcd calls this serializable.
  */
 export type Consistency = 'linearizable' | 'local';
+
+/** The cluster time that the sender has counted up to since the entry with this ordinal. A leader that receives it records the time. */
+export interface ClockReading {
+  readonly kind: 'clock';
+  readonly ordinal: number;
+  readonly clusterMs: number;
+}

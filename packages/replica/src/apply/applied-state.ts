@@ -3,7 +3,7 @@ import type { Interpreter } from './interpreter.ts';
 
 /** How far a member has applied its log, and the replicated state outside the state machine. */
 export interface AppliedState extends Readonly<
-  Pick<Interpreter, 'ordinal' | 'clusterMs' | 'wallMs' | 'tenure' | 'tokens' | 'sessions' | 'commandIds'>
+  Pick<Interpreter, 'ordinal' | 'clusterMs' | 'wallMs' | 'tenure' | 'tokens' | 'marks' | 'sessions' | 'commandIds'>
 > {
   readonly applied: Index;
   readonly visible: Index;

@@ -3,7 +3,7 @@ import type { EntryBatch, Failure, Index, Stamp, WriteNumber } from '@quorate/in
 import type { CommandIdTable } from './command-id-table.ts';
 import { EntryCursor } from './entry-cursor.ts';
 import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
-import { EnvelopeReader } from './envelope.ts';
+import { EnvelopeReader, timePosition } from './envelope.ts';
 import type { TokenState } from './fencing-tokens.ts';
 import { Interpreter } from './interpreter.ts';
 import type { Verdict } from './interpreter.ts';
@@ -112,6 +112,10 @@ export class Apply<M> {
 
   get tenure(): number {
     return this.interpreter.tenure;
+  }
+
+  get marks(): Interpreter['marks'] {
+    return this.interpreter.marks;
   }
 
   get tokens(): TokenState {
@@ -280,7 +284,10 @@ export class Apply<M> {
     const own = reader.origin === member.options.self && reader.incarnation === member.identity?.incarnation;
     const sequence = own && this.waiters.has(reader.sequence) ? reader.sequence : 0;
     if (verdict === 'run') this.run(sequence);
-    else this.follow(verdict, sequence);
+    else {
+      this.follow(verdict, sequence);
+      this.events.applied?.(this.ordinal);
+    }
     return true;
   }
 
@@ -341,7 +348,7 @@ export class Apply<M> {
         if (sequence !== 0) this.waiters.answer(sequence, member.error('E_NOT_LEADER', tenureIsOver, 'not-applied'), undefined);
         return;
       default:
-        member.counters.duplicates += 1;
+        if (this.interpreter.reader.session !== timePosition.session) member.counters.duplicates += 1;
         if (sequence === 0) return;
         return this.answerRepeat(verdict, sequence);
     }

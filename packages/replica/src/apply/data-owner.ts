@@ -1,6 +1,6 @@
 import { failure, isFailure, machineMismatchText, payloadOf } from '@quorate/interface';
 import type { EntryBatch, MachineName, Recovered } from '@quorate/interface';
-import { EnvelopeReader, envelopeKinds } from './envelope.ts';
+import { EnvelopeReader, envelopeKinds, timePosition } from './envelope.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 
@@ -66,7 +66,7 @@ export class DataOwner<M> {
       for (let index = batch.first; index < batch.first + batch.count; index++) {
         const payload = payloadOf(batch, index);
         const isCommand = reader.read(payload) === 'ok' && carriesCommand.has(reader.kind);
-        if (isCommand) known.push(member.machine.recognizes(reader.command()));
+        if (isCommand && reader.session !== timePosition.session) known.push(member.machine.recognizes(reader.command()));
       }
     }
     return known;

@@ -52,6 +52,11 @@ export interface SessionPosition {
   readonly lowestUnanswered: number;
 }
 
+/**
+ * Marks an entry that carries only the time. No session ever has this id, so every release takes the entry's stamp and skips its command.
+ */
+export const timePosition: SessionPosition = { session: Number.MAX_SAFE_INTEGER, sequence: 1, lowestUnanswered: 1 };
+
 /** The id that a caller has given to a command, and the CRC-32 of that command. */
 export interface CommandId {
   readonly text: string;

@@ -1,6 +1,7 @@
 import { decodeText } from '@quorate/interface';
 import type { Index, Stamp } from '@quorate/interface';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
+import { TimeMarks } from '../time/time-marks.ts';
 import { CommandIdTable } from './command-id-table.ts';
 import { envelopeKinds, EnvelopeReader } from './envelope.ts';
 import { initialTokens, tokensAfter } from './fencing-tokens.ts';
@@ -45,6 +46,8 @@ export class Interpreter {
   tokens: TokenState = initialTokens;
   readonly sessions: SessionTable = new SessionTable();
   readonly commandIds: CommandIdTable = new CommandIdTable();
+  /** The times of past ordinals. Only leader tasks need them, so they begin with the first tenure. */
+  readonly marks: TimeMarks = new TimeMarks();
   /** Holds the envelope of the current entry. */
   reader: EnvelopeReader = new EnvelopeReader();
   private readonly owner: { versionInForce: number };
@@ -71,6 +74,7 @@ export class Interpreter {
     this.ordinal += 1;
     if (reader.clusterMs > this.clusterMs) this.clusterMs = reader.clusterMs;
     this.wallMs = reader.wallMs;
+    if (this.tenure !== 0 || reader.kind === envelopeKinds.beginTenure) this.marks.advance(this.ordinal - 1, this.clusterMs);
     switch (reader.kind) {
       case envelopeKinds.command:
         return 'run';
@@ -118,6 +122,7 @@ export class Interpreter {
     this.wallMs = state.wallMs;
     this.tenure = state.tenure;
     this.tokens = state.tokens ?? initialTokens;
+    this.marks.restore(state.marks, state.tenure === 0 ? undefined : state.clusterMs);
     this.owner.versionInForce = state.version;
     this.sessions.replace(state.sessions);
     this.commandIds.replace(state.commandIds);

@@ -37,7 +37,7 @@ export class StateComparison<M> {
     return [...this.verdicts].flatMap(([id, { differs }]) => (differs ? [id] : []));
   }
 
-  /** Called when the state machine has applied a command. */
+  /** Called for each ordinal, even if the state machine did not see its entry, so that no comparison is left out. */
   applied(ordinal: number): void {
     const { member, features, links } = this;
     const { compareStatesEvery: every, self } = member.options;

@@ -5,10 +5,18 @@ import type { Ending, Uses } from '../components.ts';
 import type { EngineWatch } from '../disk-health/engine-watch.ts';
 import { featureOfEntry } from '../features/feature-table.ts';
 import type { Features } from '../features/features.ts';
-import type { ClusterClock } from './cluster-clock.ts';
+import type { ClusterClock } from '../time/cluster-clock.ts';
 import { CommandSlab, ensureOwnBytes } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
-import { envelopeBytes, EnvelopeStamper, isLeaderOnly, principalOf, writeEnvelope } from '../apply/envelope.ts';
+import {
+  envelopeBytes,
+  envelopeKinds,
+  EnvelopeStamper,
+  isLeaderOnly,
+  principalOf,
+  timePosition,
+  writeEnvelope,
+} from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
 import type { FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
@@ -187,9 +195,9 @@ export class Proposals<M> {
   }
 
   private propose(now: number): void {
-    const { member, clock, apply } = this.parts;
+    const { member, clock } = this.parts;
     const { waiters, batch } = this;
-    const stamp = { clusterMs: clock.read(apply.clusterMs, now), wallMs: member.options.host.wallMs() };
+    const stamp = { clusterMs: clock.stamp(now), wallMs: member.options.host.wallMs() };
     const { length } = batch;
     // Rebuild the batch in place, without the commands for which `prepare` fails.
     batch.length = 0;
@@ -266,8 +274,8 @@ export class Proposals<M> {
    * Proposes commands that another member has forwarded. `raw` is the validated content of the frame, and is stamped in place.
    */
   proposeForwarded(link: LinkId, { token, lengths, hearsUnprepared }: Forward, raw: Uint8Array): void {
-    const { member, clock, apply, forwarding } = this.parts;
-    const stamp = { clusterMs: clock.read(apply.clusterMs, member.now()), wallMs: member.options.host.wallMs() };
+    const { member, clock, forwarding } = this.parts;
+    const stamp = { clusterMs: clock.stamp(member.now()), wallMs: member.options.host.wallMs() };
     const unprepared: FailedPrepare[] = [];
     let start = 0;
     lengths.forEach((length, position) => {
@@ -281,18 +289,21 @@ export class Proposals<M> {
     if (unprepared.length > 0 && hearsUnprepared === true) forwarding.reportPrepareFailures(link, token, unprepared);
   }
 
-  /** Proposes an entry of the replica itself at once, ahead of the queued commands and regardless of load. */
+  /** Proposes an entry of the replica itself at once, ahead of the queued commands and regardless of load. Its `sessionCommand` carries only the time. */
   proposeOwn(kind: EnvelopeKind, number: number, onRejected: () => void, command: Uint8Array = new Uint8Array(0)): void {
-    const { member, clock, apply } = this.parts;
+    const { member, clock, features } = this.parts;
+    const feature = featureOfEntry[kind];
+    invariant(!feature || !features.entryObstacle(feature), 'the replica proposes only entries that every member can read');
     const bytes = new Uint8Array(envelopeBytes(kind) + command.length);
     bytes.set(command, envelopeBytes(kind));
     // Use a sequence number that no caller's command will ever reach, so that no caller gets this entry's reply.
     const sequence = Number.MAX_SAFE_INTEGER - this.nextId;
     const origin = { origin: member.options.self, incarnation: member.identity?.incarnation ?? 0, sequence };
-    writeEnvelope(new DataView(bytes.buffer), 0, { kind, ...origin, position: undefined, number });
-    const stamp = { clusterMs: clock.read(apply.clusterMs, member.now()), wallMs: member.options.host.wallMs() };
-    const refusal = this.addStamped(bytes, 0, bytes.length, stamp);
-    invariant(refusal === undefined, 'the replica proposes only entries that every member can read');
+    const position = kind === envelopeKinds.sessionCommand ? timePosition : undefined;
+    writeEnvelope(new DataView(bytes.buffer), 0, { kind, ...origin, position, number });
+    this.stamper.stamp(bytes, clock.stamp(member.now()), member.options.host.wallMs(), 0);
+    member.memory.proposed(command.length);
+    this.builder.add(bytes, 0, bytes.length);
     this.proposeRun({ own: undefined, link: 0, token: 0, onRejected });
   }
 

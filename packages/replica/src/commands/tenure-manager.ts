@@ -181,6 +181,8 @@ export class TenureManager<M> implements ReplySink {
     const tenure: Tenure = {
       number: token,
       now: () => member.now(),
+      clusterMs: () => this.apply.clusterMs,
+      ageMs: (ordinal) => this.apply.marks.ageMs(ordinal, this.apply.clusterMs),
       propose(command) {
         checkBytes(command, 'command');
         if (over) return;

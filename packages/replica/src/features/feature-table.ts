@@ -51,6 +51,7 @@ const table = {
     ofAll: 'change of protocol',
     isActive: (state: FeatureState): boolean => state.protocols.eraNumber > 0,
   },
+  clocks: { bit: 9 },
 } as const;
 
 export type Feature = keyof typeof table;

@@ -13,6 +13,7 @@ import type { MembershipParts } from './membership-parts.ts';
 import type { PendingChanges } from './pending-changes.ts';
 import type { Refusal } from './plan-change.ts';
 import { predecessorOf } from './same-address.ts';
+import { InheritedSilences } from './inherited-silences.ts';
 import { SelfHealing } from './self-healing.ts';
 import { nextStep } from './steps.ts';
 import { oldReleaseRefusal, removedFailure } from './error-texts.ts';
@@ -37,6 +38,7 @@ export class Membership<M> {
   readonly joining: Readonly<Joining<M>>;
   private readonly parts: MembershipParts<M>;
   private readonly leader: ChangeLeader<M>;
+  readonly silences: InheritedSilences = new InheritedSilences();
   private healing: SelfHealing<M> | undefined;
   private calls: ChangeCall[] = [];
   /** The core's reports that wait until the entries before them are applied. */
@@ -146,8 +148,13 @@ export class Membership<M> {
   /** Handles a membership message from a peer. Returns false if it is malformed. */
   take({ link, peer }: { link: LinkId; peer: MemberId }, message: MembershipMessage, raw: Uint8Array): boolean {
     const { member, roster, links } = this.parts;
-    if (message.kind === 'progress-asked') links.sendRuntime(link, 'control', this.leader.poll.answer(peer, message.round), []);
-    else if (message.kind === 'change-refused') this.refused(message.token, message);
+    if (message.kind === 'progress-asked') {
+      const { round, suspect } = message;
+      // The word of a leader does not count against a member that this one is connected to.
+      if (suspect !== undefined && links.linkOf(suspect.member) === undefined)
+        this.silences.replace([[suspect.member, suspect.silentMs]], member.now());
+      links.sendRuntime(link, 'control', this.leader.poll.answer(peer, round), []);
+    } else if (message.kind === 'change-refused') this.refused(message.token, message);
     else if (message.kind === 'transfer-asked' || message.kind === 'transfer-refused') this.leadership.take(link, message);
     else if (message.kind === 'progress') {
       this.leader.poll.receive(peer, message);
@@ -209,7 +216,7 @@ export class Membership<M> {
     const { healing } = this.parts.member.options;
     const { core } = this.parts.member.protocols;
     if (!this.leader.isSettledLeader || !core.abilities.reconfigure) return false;
-    if (healing !== undefined) (this.healing ??= new SelfHealing(this.parts, healing)).proceed(now, this.leader);
+    if (healing !== undefined) (this.healing ??= new SelfHealing(this.parts, healing, this.silences)).proceed(now, this.leader);
     return this.leader.proceed(now) || healing !== undefined;
   }
 

@@ -1,4 +1,4 @@
-import type { Index, MemberId, Progress } from '@quorate/interface';
+import type { Index, MemberId, Progress, ProgressRequest } from '@quorate/interface';
 import { hasQuorum } from '@quorate/interface/internal';
 import { preferredNames } from '../leadership/preference.ts';
 import type { MembershipParts } from './membership-parts.ts';
@@ -38,10 +38,10 @@ export class ProgressPoll<M> {
   }
 
   /** Starts a polling round if one is due. */
-  ask(now: number): void {
+  ask(now: number, suspect?: ProgressRequest['suspect']): void {
     const { apply } = this.parts;
     if (now < (this.rounds.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY) + this.everyMs) return;
-    const round = this.send();
+    const round = this.send(suspect);
     this.rounds = [
       ...this.rounds.filter(({ atMs }) => now - atMs < keptRounds * this.everyMs),
       { round, applied: apply.applied, atMs: now },
@@ -50,12 +50,13 @@ export class ProgressPoll<M> {
   }
 
   /** Asks all connected members now, and returns the round that their replies will name. */
-  send(): number {
+  send(suspect?: ProgressRequest['suspect']): number {
     const { links, roster, features } = this.parts;
     const round = ++this.round;
     for (const id of roster.presences.keys()) {
       const link = features.has(id, 'membership') ? links.linkOf(id) : undefined;
-      if (link !== undefined) links.sendRuntime(link, 'control', { kind: 'progress-asked', round }, []);
+      if (link !== undefined)
+        links.sendRuntime(link, 'control', { kind: 'progress-asked', round, ...(suspect && { suspect }) }, []);
     }
     return round;
   }

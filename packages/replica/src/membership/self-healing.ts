@@ -1,5 +1,6 @@
-import type { Config, FailureDetector, MemberId } from '@quorate/interface';
+import type { Config, FailureDetector, MemberId, ProgressRequest } from '@quorate/interface';
 import type { HealingOptions } from '../replica-options.ts';
+import { type InheritedSilences, minSharedSilenceMs } from './inherited-silences.ts';
 import { memberName } from './member-name.ts';
 import type { ChangeLeader } from './change-leader.ts';
 import type { MembershipParts } from './membership-parts.ts';
@@ -9,17 +10,19 @@ import type { Role } from './steps.ts';
 
 /**
  * Watches the voters on behalf of the leader, and replaces dead ones. A new instance is created for each leadership, so that a
- * leader acts only on its own observations.
+ * leader replaces only a voter that it suspects itself.
  */
 export class SelfHealing<M> {
   private readonly parts: MembershipParts<M>;
   private readonly options: HealingOptions;
   private readonly detector: FailureDetector;
   private readonly suspectedSinceMs = new Map<MemberId, number>();
+  private readonly inherited: InheritedSilences;
   private lastWarning: string | undefined;
   private checkedAtMs: number | undefined;
 
-  constructor(parts: MembershipParts<M>, options: HealingOptions) {
+  constructor(parts: MembershipParts<M>, options: HealingOptions, inherited: InheritedSilences) {
+    this.inherited = inherited;
     this.parts = parts;
     this.options = options;
     this.detector = options.detector.create();
@@ -28,6 +31,7 @@ export class SelfHealing<M> {
   receive(peer: MemberId, now: number): void {
     this.detector.heartbeat(peer, now);
     this.suspectedSinceMs.delete(peer);
+    this.inherited.forget(peer);
   }
 
   /** Proposes at most one replacement, which is validated like any other membership change. */
@@ -35,8 +39,8 @@ export class SelfHealing<M> {
     const { member, roster } = this.parts;
     const { config } = roster;
     const { standbys, afterMs, detector } = this.options;
-    leader.poll.ask(now);
     this.watch(now, leader.poll.timeoutMs);
+    leader.poll.ask(now, this.shareSilence(now));
     const silentMs = (id: MemberId): number => now - (this.suspectedSinceMs.get(id) ?? now);
     // A repair gets as long as a restart does, counted from its grant.
     const isDue = (id: MemberId): boolean =>
@@ -65,6 +69,16 @@ export class SelfHealing<M> {
     );
   }
 
+  /** Returns the longest silence for the followers, and keeps it for this member's next leadership. */
+  private shareSilence(now: number): ProgressRequest['suspect'] {
+    const { voters } = this.parts.roster.config;
+    const [longest] = [...this.suspectedSinceMs].filter(([id]) => voters.includes(id)).sort((a, b) => a[1] - b[1]);
+    if (longest === undefined || now - longest[1] < minSharedSilenceMs) return undefined;
+    const [member, silentMs] = [longest[0], Math.floor(now - longest[1])];
+    this.inherited.replace([[member, silentMs]], now);
+    return { member, silentMs };
+  }
+
   private watch(now: number, stallMs: number): void {
     const { detector, suspectedSinceMs } = this;
     const { member, roster } = this.parts;
@@ -75,7 +89,8 @@ export class SelfHealing<M> {
       if (id === member.options.self) continue;
       const status = detector.status(id, now);
       if (status === undefined) detector.expect(id, now);
-      else if (status === 'suspect' && !suspectedSinceMs.has(id)) suspectedSinceMs.set(id, now);
+      else if (status === 'suspect' && !suspectedSinceMs.has(id))
+        suspectedSinceMs.set(id, now - this.inherited.silentMs(id, now));
     }
   }
 }

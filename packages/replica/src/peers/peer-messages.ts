@@ -11,6 +11,7 @@ import type { Membership } from '../membership/membership.ts';
 import type { Reads } from '../reads/reads.ts';
 import type { SnapshotPull } from '../snapshots/snapshot-pull.ts';
 import type { SnapshotServe } from '../snapshots/snapshot-serve.ts';
+import type { TimeRecorder } from '../time/time-recorder.ts';
 import type { VersionNegotiator } from '../versions/version-negotiator.ts';
 import { answerAddedMember } from './answer-added-member.ts';
 import type { Links } from './links.ts';
@@ -26,8 +27,9 @@ interface MessageParts<M> {
   readonly serve: SnapshotServe<M>;
   readonly pull: Uses<SnapshotPull<M>, 'chunk' | 'linkUp' | 'linkDown'>;
   readonly comparison: Uses<StateComparison<M>, 'receive'>;
+  readonly time: Uses<TimeRecorder<M>, 'tell' | 'request' | 'receive'>;
   readonly versions: Uses<VersionNegotiator<M>, 'linkUp'>;
-  readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'take'>;
+  readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'take'>;
   readonly campaign: FirstCampaign<M>;
   readonly eras: Uses<Eras<M>, 'announce' | 'take'> | undefined;
 }
@@ -43,14 +45,17 @@ export class PeerMessages<M> implements LinkListener {
   up(peer: MemberId): void {
     const { versions, eras, membership, pull, campaign } = this.parts;
     versions.linkUp(peer);
+    this.parts.time.tell(peer);
     eras?.announce(peer);
     membership.announceMembers(peer);
+    membership.silences.forget(peer);
     pull.linkUp();
     campaign.beginIfLinked();
   }
 
   down(peer: MemberId, link: LinkId): void {
     const { member, pull, forwarding, forwarded, proposals, reads } = this.parts;
+    this.parts.time.request();
     pull.linkDown(link);
     forwarding.linkDown(link);
     forwarded.linkDown(link);
@@ -85,6 +90,9 @@ export class PeerMessages<M> implements LinkListener {
         return true;
       case 'state-hash':
         comparison.receive(peer, message);
+        return true;
+      case 'clock':
+        this.parts.time.receive(message);
         return true;
       case 'members':
       case 'change-asked':

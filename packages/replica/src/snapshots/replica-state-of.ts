@@ -3,8 +3,18 @@ import type { ReplicaState } from './snapshot-format.ts';
 
 /** Returns what a snapshot holds besides the state machine's bytes. `version` is the active one. */
 export function replicaStateOf(
-  { ordinal, clusterMs, wallMs, tenure, tokens, sessions, commandIds }: AppliedState,
+  { ordinal, clusterMs, wallMs, tenure, tokens, marks, sessions, commandIds }: AppliedState,
   version: number,
 ): ReplicaState {
-  return { ordinal, clusterMs, wallMs, tenure, tokens, version, sessions: sessions.list(), commandIds: commandIds.encode() };
+  return {
+    ordinal,
+    clusterMs,
+    wallMs,
+    tenure,
+    tokens,
+    marks: marks.encode(),
+    version,
+    sessions: sessions.list(),
+    commandIds: commandIds.encode(),
+  };
 }

@@ -17,6 +17,8 @@ export interface ReplicaState {
   /** The encoded `CommandIdTable`, if it was ever used. */
   readonly commandIds?: Uint8Array | undefined;
   readonly tokens?: TokenState;
+  /** The encoded `TimeMarks`, if there are any. */
+  readonly marks?: Uint8Array | undefined;
 }
 
 /**
@@ -39,7 +41,7 @@ export const snapshotTrailerBytes = 4;
 
 /** Encodes the snapshot's header and the replica's section. */
 export function encodeReplicaState(state: ReplicaState): Uint8Array {
-  const sessions = [...tokenRecords(state.tokens), ...state.sessions];
+  const sessions = [...ownRecords(state), ...state.sessions];
   const { commandIds = new Uint8Array(0) } = state;
   const format = commandIds.length > 0 ? 4 : state.version > 1 ? 3 : state.tenure === 0 ? 1 : 2;
   let bytes = 28 + tailBytes(format) + commandIds.length;
@@ -67,12 +69,14 @@ export function encodeReplicaState(state: ReplicaState): Uint8Array {
 }
 
 /**
- * A recovered cluster stores its token state in the layout of a session, so that older releases can still read its snapshots. No
+ * The token state and the time marks are stored in the layout of a session, so that older releases can still read the snapshot. No
  * client has the id 0, and the record counts as used before all others, so those releases evict it first and the rest as usual.
  */
-function tokenRecords(tokens: TokenState | undefined): Session[] {
-  if (tokens === undefined || (tokens.offset === 0 && tokens.jumpFrom === 0)) return [];
-  return [{ id: 0, last: tokens.offset, usedMs: -tokens.jumpFrom, bytes: 0, results: new Map() }];
+function ownRecords({ tokens, marks }: ReplicaState): Session[] {
+  if (tokens === undefined || (tokens.offset === 0 && tokens.jumpFrom === 0 && marks === undefined)) return [];
+  return [
+    { id: 0, last: tokens.offset, usedMs: -tokens.jumpFrom, bytes: 0, results: new Map(marks && [[tokens.offset, marks]]) },
+  ];
 }
 
 /** Returns the number of bytes between the sessions and the command ids in this format. */
@@ -106,6 +110,7 @@ export interface RestoredState {
   readonly sessions: readonly Session[];
   readonly commandIds?: Uint8Array;
   readonly tokens?: TokenState;
+  readonly marks?: Uint8Array | undefined;
 }
 
 /** Decodes a snapshot as its chunks arrive. */
@@ -222,7 +227,7 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
     version: format > 2 ? view.getFloat64(at + 8, true) : 1,
     sessions,
     ...(format > 3 && { commandIds: new Uint8Array(bytes.subarray(idsAt)) }),
-    ...(record && { tokens: { offset: record.last, jumpFrom: -record.usedMs } }),
+    ...(record && { tokens: { offset: record.last, jumpFrom: -record.usedMs }, marks: record.results.get(record.last) }),
   };
 }
 

@@ -261,7 +261,7 @@ describe('a beginTenure command', () => {
     scripted.cluster.world.pass(100);
     expect(scripted.core.runs).toHaveLength(2);
     scripted.commit(1, 1);
-    scripted.cluster.world.pass(10_000);
+    scripted.cluster.world.pass(9000);
     expect(scripted.machine.tenureLog).toEqual(['begin 1 after 0 commands']);
     expect(scripted.core.runs).toHaveLength(2);
   });

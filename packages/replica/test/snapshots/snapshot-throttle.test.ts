@@ -15,6 +15,7 @@ class Scenario {
     clusterMs: 0,
     wallMs: 0,
     tenure: 0,
+    marks: { encode: () => undefined },
     commandIds: { encode: () => undefined },
     sessions: { list: () => [] },
   };

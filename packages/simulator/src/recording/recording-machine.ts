@@ -49,6 +49,7 @@ export function recordingMachine(machine: StateMachine, watch: MachineRecorder):
         ledger.violate('true-engines', `member ${record.id} asked a state on disk for a snapshot`);
       return machine.snapshot(version);
     },
+    usesTime: machine.usesTime,
     ...(machine.snapshotBytes && { snapshotBytes: machine.snapshotBytes.bind(machine) }),
     restore: (version) => {
       const sink = machine.restore(version);

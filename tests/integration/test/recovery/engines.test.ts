@@ -36,7 +36,8 @@ async function setUp(core: () => CoreKind<never>) {
     logs.set(i, '');
     const own = world.boot(i, (error) => expect.unreachable(String(error)));
     const log = (text: string): void => void logs.set(i, `${logs.get(i)}${text}\n`);
-    const stateMachine = { ...durableNotes(volume(i)), prepare: (command: Uint8Array) => command };
+    // Without entries for the time, the checkpoint covers the whole log.
+    const stateMachine = { ...durableNotes(volume(i)), usesTime: false, prepare: (command: Uint8Array) => command };
     boots.set(i, own);
     engines.set(i, Object.assign(stateMachine.durable, methods));
     openMember({

@@ -16,7 +16,8 @@ describe.each(protocols)('the commit index under %s', (_, protocol) => {
       const before = batches(cluster);
       for (let i = 0; i < 20; i++) await Promise.all([cluster.at(leader).execute(1), cluster.pass(150)]);
       expect(batches(cluster)).toEqual(before.map((count) => count + 20));
-      await cluster.pass(10_000);
+      // After 10 s the leader records the time.
+      await cluster.pass(9000);
       expect(batches(cluster)).toEqual(before.map((count) => count + 21));
     }));
 

@@ -49,6 +49,7 @@ export function numberedMachine(
     ...(machine.read && { read: machine.read.bind(machine) }),
     ...(machine.versionActivated && { versionActivated: machine.versionActivated.bind(machine) }),
     ...(machine.tidy && { tidy: machine.tidy.bind(machine) }),
+    usesTime: machine.usesTime,
     ...(machine.snapshotBytes && { snapshotBytes: machine.snapshotBytes.bind(machine) }),
   };
 }
@@ -57,6 +58,8 @@ function numberedTenure(tenure: Tenure): Tenure {
   return {
     number: tenure.number,
     now: () => tenure.now(),
+    clusterMs: tenure.clusterMs,
+    ageMs: tenure.ageMs,
     at: (deadlineMs, run) => tenure.at(deadlineMs, run),
     propose: (command) => tenure.propose(numbered(leaderTask, command)),
   };

@@ -1,0 +1,91 @@
+import type { ClockReading, MemberId, RoleChange } from '@quorate/interface';
+import type { Apply } from '../apply/apply.ts';
+import { envelopeKinds } from '../apply/envelope.ts';
+import type { Proposals } from '../commands/proposals.ts';
+import type { Uses } from '../components.ts';
+import type { PeerFeatures } from '../features/features.ts';
+import type { Member } from '../member.ts';
+import type { PeerLinks } from '../peers/links.ts';
+import type { ClusterClock } from './cluster-clock.ts';
+
+/** A quiet period of this length is worth an entry. It is the bound that docs/concepts/guarantees.md states. */
+const maxQuietMs = 10_000;
+
+interface RecorderParts<M> {
+  readonly member: Member<M>;
+  readonly apply: Uses<Apply<M>, 'applied' | 'ordinal' | 'clusterMs' | 'isBeforeFirstCommand'>;
+  readonly clock: ClusterClock;
+  readonly features: PeerFeatures;
+  readonly links: PeerLinks;
+  readonly proposals: Uses<Proposals<M>, 'proposeOwn'>;
+  readonly snapshots: { readonly guard: { readonly isLimiting: boolean } };
+}
+
+/**
+ * Makes quiet periods survive restarts, by entries that carry only the time. A core that can quiesce gets no timer for that, which would
+ * keep it awake. Its leader writes only when a member leaves, returns or takes over, which wakes the group anyway.
+ */
+export class TimeRecorder<M> {
+  controlDeadlineMs: number = Number.POSITIVE_INFINITY;
+  private readonly parts: RecorderParts<M>;
+  private role: RoleChange | undefined;
+
+  constructor(parts: RecorderParts<M>) {
+    this.parts = parts;
+  }
+
+  /** True if the log lacks a long quiet period. Before the first command there is no stamp to count from. */
+  get isOverdue(): boolean {
+    const { member, apply, clock } = this.parts;
+    const isNeeded = member.options.stateMachine.usesTime !== false && !apply.isBeforeFirstCommand;
+    return isNeeded && clock.quietMs(member.now()) >= maxQuietMs;
+  }
+
+  proceed(now: number): void {
+    if (this.parts.member.role !== this.role || now >= this.controlDeadlineMs) this.record();
+  }
+
+  /** Makes a leader record the time in its next turn, if that is overdue. */
+  request(): void {
+    if (!this.isOverdue) return;
+    this.role = undefined;
+    this.parts.member.request();
+  }
+
+  /** Tells a peer of an overdue period, because it may have restarted and be the next leader. Returns false if nothing was sent. */
+  tell(peer: MemberId): boolean {
+    const { member, apply, clock, features, links } = this.parts;
+    const link = links.linkOf(peer);
+    if (link === undefined || !this.isOverdue || !features.has(peer, 'clocks')) return false;
+    const clusterMs = apply.clusterMs + clock.quietMs(member.now());
+    links.sendRuntime(link, 'control', { kind: 'clock', ordinal: apply.ordinal, clusterMs }, []);
+    return true;
+  }
+
+  receive(reading: ClockReading): void {
+    this.parts.clock.offer(reading, this.parts.member.now());
+    this.request();
+  }
+
+  /** Has the leader record an overdue period, because all members may be stopping. Returns true if an entry is to be expected. */
+  beforeStop(): boolean {
+    const { role, leading } = this.parts.member;
+    return leading ? this.record() : role?.leader !== undefined && this.tell(role.leader);
+  }
+
+  private record(): boolean {
+    const { member, apply, clock, proposals, snapshots } = this.parts;
+    this.role = member.role;
+    this.controlDeadlineMs = Number.POSITIVE_INFINITY;
+    if (!member.leading || member.role?.settled !== true || member.core === undefined) return false;
+    const { last, quiescent } = member.core.status();
+    const now = member.now();
+    if (quiescent === undefined) this.controlDeadlineMs = now + maxQuietMs - (clock.quietMs(now) % maxQuietMs);
+    // These entries must neither pile up behind one that does not commit, nor use up the reserve of a full disk.
+    if (!this.isOverdue || last > apply.applied || snapshots.guard.isLimiting) return false;
+    // A rejection needs no retry, because the next entry carries this period too.
+    proposals.proposeOwn(envelopeKinds.sessionCommand, 0, () => {});
+    if (quiescent === undefined) this.controlDeadlineMs = now + maxQuietMs;
+    return true;
+  }
+}
