@@ -80,6 +80,22 @@ describe('the checks of a member', () => {
     advance(1200);
     expect(machine.state.catalog.hasInstances('web')).toBe(false);
   });
+
+  it.each(['critical', 'passing'] as const)(
+    'counts the critical time before its start, once a probe has answered: %s',
+    (status) => {
+      const { member, machine, apply, probes, start, advance } = scriptedMember();
+      Object.assign(member.replica, { hooks: { ageMs: () => 3_600_000 } });
+      const old = check('tcp', { serviceId: 'web', status: 'critical', source: tcp, deregisterAfterMs: 3_600_000 });
+      apply({ op: 'registerService', node: 'n1', service: instance('web'), checks: [old], replaceChecks: false });
+      start();
+      advance(7000);
+      probes[0]?.done({ status, output: '' });
+      // The next probe times out, which begins a new period.
+      advance(20_000);
+      expect(machine.state.catalog.hasInstances('web')).toBe(status === 'passing');
+    },
+  );
 });
 
 it('a leader that has stalled hears its peers before it judges them', () => {

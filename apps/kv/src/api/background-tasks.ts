@@ -67,8 +67,8 @@ export class BackgroundTasks {
   private tick(now: number): void {
     const { store, streams, watches, options } = this.service;
     this.service.startupBarrier.tick();
-    const revision = this.autoCompaction.due(now, store);
-    const { leader } = options.replica.status();
+    const { leader, clusterMs } = options.replica.status();
+    const revision = this.autoCompaction.due(now, store, clusterMs);
     this.service.space.tick(now, () => options.replica.status().queues.inFlight);
     streams.tick(now, leader !== undefined);
     watches.tick(now);

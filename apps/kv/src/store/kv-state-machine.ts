@@ -113,6 +113,7 @@ export class StoreMachine implements KvStateMachine {
   apply(bytes: Uint8Array, stamp: Stamp, out: ApplySink): void {
     const { store } = this;
     if ((stamp.version ?? 1) > 1) store.version = 2;
+    store.revisionTimes.advance(store.revision, stamp.clusterMs);
     const command = store.version === 1 && needsVersion2(bytes) ? Status.unknownMethod : authorize(store, bytes);
     if (typeof command === 'number') return this.reply(out, command);
     const status = checkAlarms(store, command);
@@ -172,7 +173,7 @@ export class StoreMachine implements KvStateMachine {
   }
 
   snapshot(): SnapshotReader {
-    return snapshotSource(this.store);
+    return snapshotSource(this.store, this.store.revisionTimes.encode());
   }
 
   snapshotBytes(): number {
@@ -194,7 +195,7 @@ export class StoreMachine implements KvStateMachine {
   }
 
   stateHash(): number {
-    const reader = this.snapshot();
+    const reader = snapshotSource(this.store);
     let hash = 0;
     for (let chunk = reader.next(65_536); chunk !== undefined; chunk = reader.next(65_536)) hash = crc32(chunk, hash);
     reader.close();

@@ -33,6 +33,8 @@ export interface ExpiryTrackerOptions<Id> {
    * expires ids. Default 3; at least 0.
    */
   readonly maxStallExtensions?: number;
+  /** By how much all changes of leader together extend a timeout whose age `adopt` is told. Default 60 000; at least 0. */
+  readonly maxExtensionMs?: number;
 }
 
 type Settings<Id> = Required<ExpiryTrackerOptions<Id>>;
@@ -43,6 +45,7 @@ const defaults = {
   maxPendingExpiries: undefined,
   maxAdoptionsPerTurn: 2048,
   maxStallExtensions: 3,
+  maxExtensionMs: 60_000,
 };
 const rules = {
   clock: { having: ['now', 'at'] },
@@ -52,12 +55,15 @@ const rules = {
   maxPendingExpiries: { wholeFrom: 1 },
   maxAdoptionsPerTurn: { wholeFrom: 1 },
   maxStallExtensions: { wholeFrom: 0 },
+  maxExtensionMs: { wholeFrom: 0 },
 } as const;
 
 /** The least time between two checks, in which the leader serves its clients. */
 const pauseMs = 5;
 /** A check that is later than this means that the process stalled, so renewals may be waiting unread. */
 const stallToleranceMs = 100;
+/** The time that a client gets to reach a new leader, however old its last renewal is. The whole cluster may have been paused. */
+const reconnectMs = 10_000;
 
 /**
  * Times leases, sessions or heartbeats on a leader, for one tenure. It reports expiries in batches, repeats them until they are
@@ -66,7 +72,7 @@ const stallToleranceMs = 100;
  * @example
  * ```ts
  * const tracker = new ExpiryTracker<string>({ clock: tenure, onExpired: (id) => tenure.propose(expireCommand(id)) });
- * tracker.adopt(sessions.values(), ({ id, ttlMs }) => [id, ttlMs]);
+ * tracker.adopt(sessions.values(), ({ id, ttlMs, renewal }) => [id, ttlMs, tenure.ageMs?.(renewal)]);
  * tracker.track('s1', 10_000); // when a renewal is applied
  * tracker.forget('s1'); // when the session's end is applied
  * tracker.stop(); // when the tenure ends
@@ -77,6 +83,8 @@ export class ExpiryTracker<Id> {
   readonly #detector = fixedTimeout().create<Id>();
   /** The ids that were reported. For these, the detector times the repetition instead of their own timeout. */
   readonly #reported = new ReportedExpiries<Id>();
+  /** The ids that were adopted with less than their timeout, which `renew` therefore does not know. */
+  readonly #shortened = new Set<Id>();
   readonly #timer: ExpiryTimer;
   /** The unfinished adoptions that continue at the next check. Only `checkIntervalMs` uses them. */
   readonly #adoptions: ((nowMs: number) => void)[] = [];
@@ -98,16 +106,17 @@ export class ExpiryTracker<Id> {
   /** Starts or restarts the timeout of an id. `timeoutMs` must be above 0. */
   track(id: Id, timeoutMs: number): void {
     this.#reported.withdraw(id);
+    this.#shortened.delete(id);
     this.#detector.expect(id, this.#options.clock.now(), { timeoutMs });
     this.#schedule();
   }
 
   /**
    * Restarts the timeout that an id has already, which is cheaper than `track`. Returns false and does nothing if the id is not
-   * tracked or has been reported; call `track` then.
+   * tracked, has been reported, or was adopted with less than its timeout; call `track` then.
    */
   renew(id: Id): boolean {
-    if (this.#reported.has(id) || !this.#isTracked(id)) return false;
+    if (this.#reported.has(id) || this.#shortened.has(id) || !this.#isTracked(id)) return false;
     this.#detector.heartbeat(id, this.#options.clock.now());
     this.#schedule();
     return true;
@@ -117,15 +126,22 @@ export class ExpiryTracker<Id> {
   forget(id: Id): void {
     if (this.#reported.has(id)) this.#reported.applied(id, this.#options.clock.now());
     this.#detector.forget(id);
+    this.#shortened.delete(id);
   }
 
   /**
    * Tracks what a new leader inherits, each with its full timeout. It takes one batch of `items` per turn or check, so pass a live
    * view such as `map.values()`, which skips what is deleted meanwhile. An item is skipped if `timeoutOf` returns undefined, or if
    * its id is tracked by then.
+   *
+   * Give the time since the last renewal as `ageMs`, or an id never expires while leaders change more often than its timeout. The age
+   * beyond `maxExtensionMs` is taken off the timeout, down to 10 s.
    */
-  adopt<Item>(items: Iterable<Item>, timeoutOf: (item: Item) => readonly [id: Id, timeoutMs: number] | undefined): void {
-    const { clock, checkIntervalMs, maxAdoptionsPerTurn } = this.#options;
+  adopt<Item>(
+    items: Iterable<Item>,
+    timeoutOf: (item: Item) => readonly [id: Id, timeoutMs: number, ageMs?: number | undefined] | undefined,
+  ): void {
+    const { clock, checkIntervalMs, maxAdoptionsPerTurn, maxExtensionMs } = this.#options;
     const iterator = items[Symbol.iterator]();
     const takeBatch = (nowMs: number): void => {
       if (this.#isStopped) return;
@@ -134,7 +150,10 @@ export class ExpiryTracker<Id> {
         if (next.done === true) return;
         const entry = timeoutOf(next.value);
         if (entry === undefined || this.#isTracked(entry[0])) continue;
-        this.#detector.expect(entry[0], clock.now(), { timeoutMs: entry[1] });
+        const [id, fullMs, ageMs = 0] = entry;
+        const timeoutMs = Math.min(fullMs, Math.max(fullMs + maxExtensionMs - ageMs, reconnectMs));
+        if (timeoutMs < fullMs) this.#shortened.add(id);
+        this.#detector.expect(id, clock.now(), { timeoutMs });
         // A check at a fixed interval schedules the next one itself.
         if (checkIntervalMs === undefined) this.#schedule();
       }

@@ -26,6 +26,7 @@ export interface ChecksAgent {
 /** A longer gap between ticks is a stall of this process, and the excess counts towards no TTL. */
 const maxGapMs = 300;
 const retryMs = 500;
+const maxHeartbeatWaitMs = 60_000;
 /** A new check is probed within this time, so that its service need not wait a whole interval to be found. */
 const firstProbeMs = 1000;
 /** After a start, a check keeps its stored status until its probe has been open for this long. */
@@ -42,6 +43,8 @@ interface Run {
   dueMs: number;
   /** When the check got its present status. */
   sinceMs: number;
+  /** For how long the check had been critical before this start, if it still is. */
+  earlierMs?: number;
   job: ProbeJob | undefined;
   outlook: Outlook;
   commandsInFlight: number;
@@ -141,7 +144,12 @@ class CheckRunner implements ChecksAgent {
     for (const run of this.#runs.values()) {
       const { source, status } = run.check;
       if (source.kind === 'ttl') run.dueMs = Math.min(run.dueMs, nowMs + this.#timeLeftMs(run.check, source.ttlMs));
-      if (status === 'critical') continue;
+      if (status === 'critical') {
+        const { replica, machine } = this.#member;
+        const ageMs = replica.hooks?.ageMs?.(machine.state.timeline.ordinalOf(run.check.modifyIndex)) ?? 0;
+        run.earlierMs = Math.max(0, ageMs - (nowMs - run.sinceMs));
+        continue;
+      }
       this.#unverified.add(run);
       if (source.kind !== 'ttl' && !run.job && !run.latest) run.dueMs = nowMs;
     }
@@ -195,6 +203,7 @@ class CheckRunner implements ChecksAgent {
     const check = machine.state.catalog.check(self.name, id);
     const run = this.#runs.get(id);
     const sinceMs = run && run.check.modifyIndex === check?.modifyIndex ? run.sinceMs : this.#now();
+    if (run && run.check.modifyIndex !== check?.modifyIndex) run.earlierMs = 0;
     if (run && run.check.registration === check?.registration) return void Object.assign(run, { check, sinceMs });
     if (run) this.#end(run);
     const isCaughtUp = this.#caughtUpMs !== undefined;
@@ -269,9 +278,23 @@ class CheckRunner implements ChecksAgent {
     if (run.commandsInFlight > 0 || nowMs < run.retryAtMs || this.#commands >= limit) return;
     const { node, id, status, serviceId, deregisterAfterMs, modifyIndex } = run.check;
     if (run.latest && run.latest.status !== status) this.#write(run, run.latest);
-    else if (status === 'critical' && serviceId !== '' && deregisterAfterMs > 0 && nowMs - run.sinceMs >= deregisterAfterMs) {
+    else if (
+      status === 'critical' &&
+      serviceId !== '' &&
+      deregisterAfterMs > 0 &&
+      this.#criticalMs(run, nowMs) >= deregisterAfterMs
+    ) {
       submit(this.#member, { op: 'reapService', node, id, modifyIndex }, this.#track(run));
     }
+  }
+
+  /** The time before this start counts only once the service has had a chance to show that it has recovered meanwhile. */
+  #criticalMs({ check: { source }, latest, sinceMs, earlierMs = 0 }: Run, nowMs: number): number {
+    const isConfirmed =
+      source.kind === 'ttl'
+        ? nowMs - (this.#caughtUpMs ?? nowMs) >= Math.min(source.ttlMs, maxHeartbeatWaitMs)
+        : latest !== undefined;
+    return nowMs - sinceMs + (isConfirmed ? earlierMs : 0);
   }
 
   #write(run: Run, { status, output }: CheckResult, done?: (error: ConsensusError | undefined) => void): void {

@@ -46,6 +46,12 @@ export class Timeline {
     return ordinal + (this.#table.get('')?.offset ?? 0);
   }
 
+  /** Returns the ordinal of the command with this index. An index from before the last restore counts as the first one after it. */
+  ordinalOf(index: number): number {
+    const jump = this.#table.get('');
+    return jump === undefined ? index : Math.max(index, jump.lostUntil ?? Infinity) - jump.offset;
+  }
+
   /** Makes indexes jump at the next command. `lostFrom` is the first index that the state does not contain. */
   scheduleJump(lostFrom: number, savedAtMs: number | undefined): void {
     this.#table.set({ offset: this.indexOf(0), lostFrom, savedAtMs });

@@ -6,7 +6,7 @@ import type { HealthStateMachine } from '../health-state-machine.ts';
 import { encodeJson } from '../json.ts';
 import { lifetimeMs } from './sessions.ts';
 
-/** The leader task that proposes the end of sessions that are not renewed in time. Each tenure gives them their full time again. */
+/** The leader task that proposes the end of sessions that are not renewed in time. */
 export function expireSessions(machine: HealthStateMachine, tenure: Tenure): () => void {
   const { table } = machine.state.sessions;
   const tracker = new ExpiryTracker<string>({
@@ -17,7 +17,10 @@ export function expireSessions(machine: HealthStateMachine, tenure: Tenure): () 
     onExpired: (id) =>
       tenure.propose(encodeJson({ op: 'expireSession', id, renewIndex: table.get(id)?.renewIndex ?? 0 } satisfies Command)),
   });
-  tracker.adopt(table.values(), (session) => (session.ttlMs > 0 ? [session.id, lifetimeMs(session)] : undefined));
+  const ageMs = (index: number): number | undefined => tenure.ageMs?.(machine.state.timeline.ordinalOf(index));
+  tracker.adopt(table.values(), (session) =>
+    session.ttlMs > 0 ? [session.id, lifetimeMs(session), ageMs(session.renewIndex)] : undefined,
+  );
   const unsubscribe = machine.subscribe((events) => {
     for (const event of events) {
       if (event.kind !== 'session-changed' && event.kind !== 'session-renewed') continue;

@@ -29,7 +29,11 @@ export class AutoCompaction {
   }
 
   /** Returns the revision at which to compact now, or undefined if no compaction is due. */
-  due(now: number, { revision, compacted }: Pick<MvccStore, 'revision' | 'compacted'>): number | undefined {
+  due(
+    now: number,
+    { revision, compacted, revisionTimes }: Pick<MvccStore, 'revision' | 'compacted' | 'revisionTimes'>,
+    clusterMs: number,
+  ): number | undefined {
     const { rule, samples } = this;
     if (rule === undefined) return undefined;
     const first = Math.max(compacted, 1);
@@ -41,6 +45,9 @@ export class AutoCompaction {
       this.chosenMs = now;
       this.dueRevision = revision - rule.revisions;
     }
-    return this.dueRevision > first ? this.dueRevision : undefined;
+    // Until this process has run for a whole period, the coarser marks of the store stand in for its samples.
+    const isYoung = 'durationMs' in rule && this.dueRevision === 0;
+    const due = isYoung ? revisionTimes.valueAt(clusterMs - rule.durationMs, revision) : this.dueRevision;
+    return due > first ? due : undefined;
   }
 }

@@ -5,11 +5,15 @@ import {
   LeaseKeepAliveResponse,
   LeaseRevokeRequest,
   LeaseTimeToLiveRequest,
+  LeaseTimeToLiveResponse,
 } from '@quorate/codec-protobuf/etcd';
 import type { RpcCall } from '../../grpc/rpc-server.ts';
 import { writesLease } from '../../store/auth/authorize.ts';
+import { replyHeadBytes, replyRevision, replyStatus } from '../../store/encoding/reply.ts';
+import { maxExtensionMs } from '../../store/leases/lease-expiry.ts';
 import { Method, withMethod } from '../../store/method.ts';
 import { encoded } from '../../store/operations/operation.ts';
+import { Status } from '../../store/status.ts';
 import { streamCheck } from '../auth/stream-user.ts';
 import type { RouteContext } from '../context.ts';
 import { etcdErrors } from '../etcd-errors.ts';
@@ -25,7 +29,7 @@ export interface KeepAliveContext extends AuthRouteContext {
 export const leaseRoutes: Readonly<Record<string, Route>> = {
   LeaseGrant: unary(LeaseGrantRequest, grant),
   LeaseRevoke: commandRoute(Method.leaseRevoke, LeaseRevokeRequest),
-  LeaseTimeToLive: commandRoute(Method.leaseTimeToLive, LeaseTimeToLiveRequest),
+  LeaseTimeToLive: unary(LeaseTimeToLiveRequest, timeToLive),
   LeaseLeases: queryRoute(Method.leasesQuery),
 };
 
@@ -39,6 +43,18 @@ function grant(service: RouteContext, call: RpcCall, request: LeaseGrantRequest)
     Number.MAX_SAFE_INTEGER,
   );
   service.submit(call, withMethod(Method.leaseGrant, LeaseGrantRequest.encode({ ID, TTL })));
+}
+
+/** The state machine's reply, which must stay the same in every release, assumes that the last leader has restarted the TTL in full. */
+function timeToLive(service: RouteContext, call: RpcCall, { ID }: LeaseTimeToLiveRequest): void {
+  service.submit(call, withMethod(Method.leaseTimeToLive, call.request.subarray(1)), (error, reply) => {
+    const { leases } = service.store;
+    const excessMs = leases.extendedMs - (leases.get(ID)?.renewedMs ?? Infinity) - maxExtensionMs;
+    if (excessMs <= 0 || reply === undefined || replyStatus(reply) !== Status.ok) return service.finish(call, error, reply);
+    const response = LeaseTimeToLiveResponse.decode(reply.subarray(replyHeadBytes));
+    const TTL = Math.max(0, (response?.TTL ?? 0) - Math.ceil(excessMs / 1000));
+    return service.succeed(call, replyRevision(reply), encoded(LeaseTimeToLiveResponse, { ...response, TTL }));
+  });
 }
 
 export const keepAlive: StreamRoute<KeepAliveContext> = (service, stream) => {

@@ -13,7 +13,7 @@ const off = /^(?:false|f|0|no|off)$/iu;
 
 const noHashCheck = 'members do not compare hashes automatically. Remove it, and schedule "etcdctl endpoint hashkv --cluster"';
 const noCheckpoints =
-  'leases are not checkpointed: a new leader resets every lease to its full TTL. Remove it if that is acceptable';
+  'leases are not checkpointed: changes of leader extend a lease by about a minute in all. Remove it if that is acceptable';
 const checkedAtStart = 'every start verifies the checksums of the snapshot and the journal';
 const noBackend = "it tunes etcd's storage engine";
 

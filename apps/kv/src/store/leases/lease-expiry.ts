@@ -10,10 +10,12 @@ import type { LeaseClock, LeaseTable } from './lease-table.ts';
 const checkIntervalMs = 50;
 /** The maximum number of leases that one check starts timing after a leader change. Clients wait during a check. */
 const maxAdoptionsPerTurn = 8192;
+/** All changes of leader together extend a lease by this much. */
+export const maxExtensionMs = 60_000;
 
 /**
  * Runs on the leader, and proposes the expiry of leases that were not renewed in time. Each new tenure resets every lease to its
- * full TTL.
+ * full TTL, up to `maxExtensionMs`.
  */
 export class LeaseExpiry implements LeaseClock {
   private readonly leases: LeaseTable;
@@ -32,11 +34,16 @@ export class LeaseExpiry implements LeaseClock {
       checkIntervalMs,
       maxPendingExpiries: maxPendingLeaderCommands,
       maxAdoptionsPerTurn,
+      maxExtensionMs,
     });
     leases.clock = this;
     if (leases.size === 0) return;
     tenure.propose(Uint8Array.of(Method.leaseExtendAll));
-    this.tracker.adopt(leases.all(), ({ id, ttlSeconds }) => [id, ttlSeconds * 1000]);
+    this.tracker.adopt(leases.all(), ({ id, ttlSeconds, renewedMs }) => [
+      id,
+      ttlSeconds * 1000,
+      (tenure.clusterMs?.() ?? 0) - renewedMs,
+    ]);
   }
 
   stop(): void {

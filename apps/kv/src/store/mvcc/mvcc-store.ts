@@ -1,5 +1,6 @@
 import type { AlarmMember } from '@quorate/codec-protobuf/etcd';
 import { invariant } from '@quorate/interface';
+import { TimeMarks } from '@quorate/replica/internal';
 import { AuthTable } from '../auth/auth-table.ts';
 import { LeaseTable } from '../leases/lease-table.ts';
 import { defaultStepSize, type StepSize } from '../step-size.ts';
@@ -67,6 +68,8 @@ export class MvccStore {
   /** The published attributes of members. They are outside the key space and have no revisions. */
   readonly members: Map<number, MemberAttributes> = new Map();
   readonly leases: LeaseTable = new LeaseTable();
+  /** For periodic compaction. Members may have different marks, so hashes leave them out. */
+  readonly revisionTimes: TimeMarks = new TimeMarks();
   readonly auth: AuthTable = new AuthTable();
   alarms: readonly AlarmMember[] = [];
   /** The state machine version under which the last command was applied. It determines the snapshot format. */

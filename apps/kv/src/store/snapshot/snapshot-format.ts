@@ -9,7 +9,7 @@
  *
  * Version 2 adds these. The first five come before the keys, and hold a message of etcd.proto.
  *
- *     settings       4, a StoredSettings
+ *     settings       4, a StoredSettings and an optional StoredTimes
  *     user           5, a StoredUser
  *     role           6, a StoredRole
  *     token          7, a StoredToken

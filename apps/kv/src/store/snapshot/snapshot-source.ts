@@ -17,9 +17,9 @@ const prefetchKeys = 64;
  * Streams a snapshot of the current state while writes continue. It stays consistent because versions are immutable, newer ones
  * are skipped by their revision, and the store frees no compacted versions until `close`.
  */
-export function snapshotSource(store: MvccStore): SnapshotReader {
+export function snapshotSource(store: MvccStore, revisionTimes?: Uint8Array): SnapshotReader {
   const hold = store.hold(-1, Infinity);
-  const items = new ItemStream(store);
+  const items = new ItemStream(store, revisionTimes);
   let open = true;
   return {
     version: store.version,
@@ -47,12 +47,12 @@ class ItemStream {
   private versions = 0;
   private ended = false;
 
-  constructor(store: MvccStore) {
+  constructor(store: MvccStore, revisionTimes: Uint8Array | undefined) {
     this.histories = store.histories;
     this.revision = store.revision;
     this.compacted = store.compacted;
     this.firstWatchable = store.firstWatchable;
-    this.tables = tableItems(store);
+    this.tables = tableItems(store, revisionTimes);
     this.cursor = new KeyCursor(store, { start: noBytes, end: undefined });
     this.writer.numbers([...snapshotMagic, store.version, store.revision, store.compacted + 1]);
   }

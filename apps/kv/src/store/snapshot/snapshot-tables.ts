@@ -1,4 +1,4 @@
-import { StoredLease, StoredRole, StoredSettings, StoredToken, StoredUser } from '@quorate/codec-protobuf/etcd';
+import { StoredLease, StoredRole, StoredSettings, StoredTimes, StoredToken, StoredUser } from '@quorate/codec-protobuf/etcd';
 import type { MessageType } from '@quorate/codec-protobuf/etcd';
 import type { MvccStore } from '../mvcc/mvcc-store.ts';
 import { decodeMember, encodeMember } from '../operations/member-attributes.ts';
@@ -8,7 +8,7 @@ import { Item } from './snapshot-format.ts';
 export type TableItem = readonly [kind: number, message: Uint8Array];
 
 /** Captures everything but the keys as snapshot items. The captured entries are never modified, so they can be encoded lazily. */
-export function tableItems(store: MvccStore): Iterator<TableItem, void> {
+export function tableItems(store: MvccStore, revisionTimes: Uint8Array | undefined): Iterator<TableItem, void> {
   const { auth, leases, alarms, firstWatchable } = store;
   const settings = {
     authEnabled: auth.enabled,
@@ -17,9 +17,12 @@ export function tableItems(store: MvccStore): Iterator<TableItem, void> {
     leasesExtendedMs: leases.extendedMs,
     firstWatchable,
   };
+  const times = revisionTimes === undefined ? [] : StoredTimes.encode({ revisionTimes });
   const tables = [
     itemsOf(Item.member, [...store.members], { encode: ([id, attributes]) => encodeMember(id, attributes) }),
-    itemsOf(Item.settings, store.version > 1 ? [settings] : [], StoredSettings),
+    itemsOf(Item.settings, store.version > 1 ? [settings] : [], {
+      encode: (row) => Uint8Array.from([...StoredSettings.encode(row), ...times]),
+    }),
     itemsOf(Item.user, [...auth.users.values()], StoredUser),
     itemsOf(Item.role, [...auth.roles.values()], StoredRole),
     itemsOf(Item.token, [...auth.tokens.values()], StoredToken),
@@ -56,6 +59,7 @@ export function restoreTableItem(store: MvccStore, [kind, message]: TableItem): 
         auth.enabled = settings.authEnabled;
         auth.revision = settings.authRevision;
         leases.extendedMs = settings.leasesExtendedMs;
+        store.revisionTimes.restore(StoredTimes.decode(message)?.revisionTimes);
         store.alarms = settings.alarms;
         store.firstWatchable = settings.firstWatchable;
       });

@@ -1,3 +1,4 @@
+import { TimeMarks } from '@quorate/replica/internal';
 import { AutoCompaction } from '../../../src/api/kv/auto-compaction.ts';
 import { expect, test } from 'vitest';
 import { bytes, realMember, soon, text } from '../../fixtures/real-member.ts';
@@ -31,20 +32,27 @@ test('the leader compacts automatically, and hashes depend on the content', asyn
 
 test('a periodic compaction keeps the whole period', () => {
   const retention = new AutoCompaction({ durationMs: 1000 });
-  expect([0, 500, 999, 1000, 1499, 1500].map((now) => retention.due(now, { revision: 10 + now, compacted: -1 }))).toEqual([
-    undefined,
-    undefined,
-    undefined,
-    10,
-    10,
-    510,
-  ]);
+  expect(
+    [0, 500, 999, 1000, 1499, 1500].map((now) =>
+      retention.due(now, { revision: 10 + now, compacted: -1, revisionTimes: new TimeMarks() }, 0),
+    ),
+  ).toEqual([undefined, undefined, undefined, 10, 10, 510]);
+});
+
+test('the time to live leaves out what changes of leader could not add', async () => {
+  const { grant, call, machine } = await realMember();
+  const ID = await grant(3600);
+  const { leases } = machine.store;
+  leases.set({ ...leases.get(ID), renewedMs: -660_000 });
+  expect(await call('Lease/LeaseTimeToLive', { ID })).toMatchObject({ ID, grantedTTL: 3600, TTL: expect.closeTo(3000, -2) });
 });
 
 test('compactions by revision are five minutes apart', () => {
   const retention = new AutoCompaction({ revisions: 10 });
-  expect(retention.due(0, { revision: 20, compacted: -1 })).toBe(10);
-  expect([299_999, 300_000].map((now) => retention.due(now, { revision: 90, compacted: 10 }))).toEqual([undefined, 80]);
+  expect(retention.due(0, { revision: 20, compacted: -1, revisionTimes: new TimeMarks() }, 0)).toBe(10);
+  expect(
+    [299_999, 300_000].map((now) => retention.due(now, { revision: 90, compacted: 10, revisionTimes: new TimeMarks() }, 0)),
+  ).toEqual([undefined, 80]);
 });
 
 test('a streamed range has the keys of the range, and its count at the end', { tags: 'large' }, async () => {

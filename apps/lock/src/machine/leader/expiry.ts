@@ -12,7 +12,7 @@ const maxPendingExpiries = maxPendingLeaderCommands / 2;
 
 /**
  * The leader's timers for one tenure: they expire sessions that were not renewed, and end lock delays. A TTL or delay starts when
- * the renewal or expiry is applied on this member, and a new leader restarts all of them in full. An expiry is only proposed as a
+ * the renewal or expiry is applied on this member, and a new leader extends them by a limited time. An expiry is only proposed as a
  * command, so a renewal that precedes it in the log wins.
  */
 export class ExpiryTasks implements SessionClock, DelayClock {
@@ -34,7 +34,7 @@ export class ExpiryTasks implements SessionClock, DelayClock {
       maxPendingExpiries,
       maxStallExtensions: 0,
     });
-    this.sessionTimeouts.adopt(state.sessions.all(), ({ id, ttlMs }) => [id, ttlMs]);
+    this.sessionTimeouts.adopt(state.sessions.all(), ({ id, ttlMs, renewal }) => [id, ttlMs, tenure.ageMs?.(renewal)]);
     for (const lock of state.table.all()) {
       for (const { dead, token, delayMs } of lock.holds) if (dead) this.delayBegan(lock.name, token, delayMs);
     }
