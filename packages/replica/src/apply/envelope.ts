@@ -91,6 +91,15 @@ export interface EnvelopeFields {
   readonly principal?: Uint8Array | undefined;
 }
 
+/** Returns an entry of the replica itself, without its timestamps. */
+export function ownEntry(fields: Omit<EnvelopeFields, 'position' | 'principal'>, command: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(envelopeBytes(fields.kind) + command.length);
+  bytes.set(command, envelopeBytes(fields.kind));
+  const position = fields.kind === envelopeKinds.sessionCommand ? timePosition : undefined;
+  writeEnvelope(new DataView(bytes.buffer), 0, { ...fields, position });
+  return bytes;
+}
+
 /** Returns the principal of an `idCommand`. */
 export function principalOf({ text, checksum }: CommandId): Uint8Array {
   const principal = encodeText(' '.repeat(checksumBytes) + text);

@@ -8,15 +8,7 @@ import type { Features } from '../features/features.ts';
 import type { ClusterClock } from '../time/cluster-clock.ts';
 import { CommandSlab, ensureOwnBytes } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
-import {
-  envelopeBytes,
-  envelopeKinds,
-  EnvelopeStamper,
-  isLeaderOnly,
-  principalOf,
-  timePosition,
-  writeEnvelope,
-} from '../apply/envelope.ts';
+import { envelopeBytes, EnvelopeStamper, isLeaderOnly, ownEntry, principalOf, writeEnvelope } from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
 import type { FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
@@ -294,13 +286,10 @@ export class Proposals<M> {
     const { member, clock, features } = this.parts;
     const feature = featureOfEntry[kind];
     invariant(!feature || !features.entryObstacle(feature), 'the replica proposes only entries that every member can read');
-    const bytes = new Uint8Array(envelopeBytes(kind) + command.length);
-    bytes.set(command, envelopeBytes(kind));
     // Use a sequence number that no caller's command will ever reach, so that no caller gets this entry's reply.
     const sequence = Number.MAX_SAFE_INTEGER - this.nextId;
     const origin = { origin: member.options.self, incarnation: member.identity?.incarnation ?? 0, sequence };
-    const position = kind === envelopeKinds.sessionCommand ? timePosition : undefined;
-    writeEnvelope(new DataView(bytes.buffer), 0, { kind, ...origin, position, number });
+    const bytes = ownEntry({ kind, ...origin, number }, command);
     this.stamper.stamp(bytes, clock.stamp(member.now()), member.options.host.wallMs(), 0);
     member.memory.proposed(command.length);
     this.builder.add(bytes, 0, bytes.length);
