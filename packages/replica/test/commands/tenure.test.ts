@@ -316,3 +316,11 @@ describe('a beginTenure command', () => {
     expect(scripted.node.replica.status().tenure).toBe(1);
   });
 });
+
+test('a tenure goes on when the core reports the same leadership again', () => {
+  const leader = new ScriptedLeader({ stateMachine });
+  leader.give({ role: leading(1) });
+  leader.commit(0, 1);
+  leader.give({ role: leading(1) });
+  expect(leader.machine.tenure?.number).toBe(1);
+});
