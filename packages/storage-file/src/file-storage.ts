@@ -19,6 +19,7 @@ import type {
 } from '@quorate/interface';
 import { withoutPeers } from '@quorate/interface/internal';
 import { FileJournal } from './journal/file-journal.ts';
+import { isReadable, malformed } from './format/check-records.ts';
 import type { JournalContext } from './journal/segment.ts';
 import { createFileSnapshots, removeOwnPartials } from './snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from './snapshots/file-snapshots.ts';
@@ -27,7 +28,7 @@ import { lockDirectory, makeFolders, nextIdentity } from './identity/open-direct
 import { Inventory } from './recovery/inventory.ts';
 import { decodeIncarnations, encodeIncarnations } from './identity/incarnations-file.ts';
 import { inOrder } from './io/loop.ts';
-import { encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
+import { decodeGenesis, encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions, GivenOptions } from './options.ts';
 import { readRepair, writeRepair } from './repair/repair-file.ts';
@@ -143,6 +144,7 @@ export class FileStorage implements Storage {
 
   rememberGenesis(genesis: Config, done: Done): void {
     const bytes = encodeGenesis(genesis, this.#options.disk.crc32);
+    if (decodeGenesis(bytes, this.#options.disk.crc32) === undefined) return done(malformed('Config'));
     this.#rewrite(done, (finish) =>
       writeGenesis(this.#options, bytes, (failed) => {
         if (failed === undefined) this.#smallFiles.remember('genesis.json', bytes);
@@ -270,9 +272,11 @@ export class FileStorage implements Storage {
   }
 
   writeLives(lives: readonly IncarnationHistory[], written: Done): void {
-    this.#rewrite(written, (finish) =>
-      this.#smallFiles.write('lives', encodeIncarnations(lives, this.#options.disk.crc32), finish),
-    );
+    this.#rewrite(written, (finish) => {
+      const bytes = encodeIncarnations(lives, this.#options.disk.crc32);
+      if (isFailure(decodeIncarnations('lives', bytes, this.#options.disk.crc32))) finish(malformed('IncarnationHistory'));
+      else this.#smallFiles.write('lives', bytes, finish);
+    });
   }
 
   scrub(intervalMs: number, report: (event: ScrubEvent) => void): () => void {
@@ -351,6 +355,8 @@ export class FileStorage implements Storage {
   #write(identity: Identity, done: Done): void {
     const layout = { ...this.#layout, journalBatches: this.#inventory?.batches ?? 0 };
     const bytes = encodeIdentity(identity, layout, this.#options.disk.crc32);
+    if (!isReadable(identity, { bytes, isShared: this.isShared }, this.#options.disk.crc32))
+      return done(malformed('ExpectedIdentity and Identity'));
     this.#smallFiles.write('identity', bytes, (failed) => {
       if (failed === undefined) this.#identity = identity;
       done(failed);

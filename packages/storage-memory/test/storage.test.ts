@@ -28,7 +28,8 @@ it('implements the incarnation methods, which the suite treats as optional', () 
 it('copies the chunks of a snapshot, even from a Buffer, and refuses what is malformed', () => {
   const storage = memoryStorage();
   open(storage);
-  const writerOf = (meta: SnapshotMeta) => now((done) => storage.snapshots.writer(meta, false, done)) as SnapshotWriter;
+  const writerOf = (meta: SnapshotMeta) =>
+    now<SnapshotWriter | Failure>((done) => storage.snapshots.writer(meta, false, done)) as SnapshotWriter;
   const [writer, chunk] = [writerOf(sampleMeta(1)), Buffer.of(1)];
   now((done) => writer.write(chunk, done));
   chunk.fill(2);

@@ -14,8 +14,8 @@ import { argumentError, describeValue, isBytes } from './arguments.ts';
  */
 export function checkBatch(batch: JournalBatch, below: Index): Index {
   checkArray(batch?.entries, 'entries');
-  const { entries, commit = 0, truncateFrom = 0, compactBelow = 0, hardState, snapshotMark, met } = batch;
-  checkCount(commit, 'commit');
+  const { entries, commit, truncateFrom = 0, compactBelow = 0, hardState, snapshotMark, met } = batch;
+  if (commit !== undefined) checkCount(commit, 'commit');
   checkCount(truncateFrom, 'truncateFrom');
   checkCount(compactBelow, 'compactBelow');
   if (hardState !== undefined) checkChunk(hardState, 'hardState');

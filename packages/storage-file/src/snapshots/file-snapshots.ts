@@ -1,6 +1,6 @@
 import { failure, isFailure, joinCrc32 } from '@quorate/interface';
 import type { Disk, Failure, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
-import { isOwnSnapshotId } from '@quorate/interface/internal';
+import { checkSnapshotMeta, isOwnSnapshotId } from '@quorate/interface/internal';
 import { inOrder, loop } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
@@ -73,6 +73,7 @@ class FileSnapshots implements FileSnapshotStore {
   }
 
   writer(meta: SnapshotMeta, resume: boolean, done: (writer: SnapshotWriter | Failure) => void): void {
+    checkSnapshotMeta(meta);
     if (!isSafe(meta.id)) return done(badId(meta.id));
     this.#writing.add(meta.id);
     if (resume) this.#removePartials();

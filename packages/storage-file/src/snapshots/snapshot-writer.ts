@@ -1,5 +1,6 @@
 import { failure, invariant, isFailure, joinCrc32 } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotWriter } from '@quorate/interface';
+import { checkChunk } from '@quorate/interface/internal';
 import { inOrder, loop } from '../io/loop.ts';
 import { blockBytes, encodeTrailer, snapshotPath } from './snapshot-file.ts';
 import type { SnapshotContext } from './snapshot-file.ts';
@@ -95,6 +96,7 @@ class FileSnapshotWriter implements SnapshotWriter {
 
   write(chunk: Uint8Array, done: Done): void {
     invariant(!this.#closed && !this.#writing, 'the snapshot writer is closed, or another write is in flight');
+    checkChunk(chunk, 'a chunk');
     this.#writing = true;
     const settle: Done = (failed) => {
       this.#writing = false;
