@@ -34,6 +34,7 @@ test('an empty member whose listed peers are gone returns through its advice', {
 test.each([
   ['a leader whose engine hangs hands over if the quorum needs it', 'raft', 40_123, 'fault: hang'],
   ['a repair begins although the quorum needs a voter whose engine hangs', 'zab', 800_023, 'healed without an operator'],
+  ['a member whose disk hangs before its first link says so', 'raft', 820_022, 'fault: hang'],
   ['the volume of a removed id that no peer has met gets advice', 'zab', 70_091, 'waited beside a quorum, and gave advice'],
   ['a member that has just got its vote says why it waits', 'multi-paxos', 40_238, 'waited without a quorum, and said so'],
 ])('%s', { timeout: 120_000 }, async (_, protocol, seed, mark) => {

@@ -10,6 +10,8 @@ import { checksUntilStall } from './disk-health.ts';
 interface WatchParts<M> {
   readonly member: Member<M>;
   readonly writer: Uses<JournalWriter<M>, 'unwrittenBytes' | 'isWriting'>;
+  readonly tracker: { readonly writing: boolean };
+  readonly admission: { readonly unsavedDisks: number };
   readonly apply: Uses<Apply<M>, 'committed' | 'open'>;
   readonly proposals: Uses<Proposals<M>, 'appendedUpTo'>;
 }
@@ -42,7 +44,10 @@ export class JournalWatch<M> {
 
   /** Notices that writes no longer complete. Called once per turn. */
   checkWrites(now: number): void {
-    if (!this.parts.writer.isWriting || this.stallChecks >= checksUntilStall) return;
+    const { writer, tracker, admission } = this.parts;
+    // Links wait for the records of peers, and a member without links may never write to its journal.
+    if (!writer.isWriting && !tracker.writing && admission.unsavedDisks === 0) return this.written();
+    if (this.stallChecks >= checksUntilStall) return;
     const { diskHealth } = this.parts.member;
     if (now >= this.stallCheckAtMs) diskHealth.journalWaited(++this.stallChecks);
     else if (Number.isFinite(this.stallCheckAtMs)) return;

@@ -48,6 +48,8 @@ export class IncarnationTracker<M> {
   isEnabled = false;
   /** Incremented whenever the history of another member changes. */
   changes = 0;
+  /** True while the file is being written. */
+  writing = false;
   private readonly member: Member<M>;
   private readonly events: TrackerEvents;
   private since = 0;
@@ -69,7 +71,6 @@ export class IncarnationTracker<M> {
   /** The incarnations that were already reported as missing, each as `member/id`. */
   private readonly missing = new Set<string>();
   private commit = 0;
-  private writing = false;
   private waiting: (() => void)[] = [];
 
   constructor(member: Member<M>, events: TrackerEvents) {

@@ -60,6 +60,8 @@ export class PeerAdmission<M> {
    * refuses all links.
    */
   isExcluded = false;
+  /** The number of disk ids that are being written. */
+  unsavedDisks = 0;
   private readonly member: Member<M>;
   private readonly wiring: AdmissionWiring;
   private readonly quorums: QuorumGuard<M>;
@@ -368,6 +370,7 @@ export class PeerAdmission<M> {
     const contact = this.firstContacts.get(peer);
     if (contact === undefined || contact.saving) return false;
     contact.saving = true;
+    this.unsavedDisks += 1;
     const { member } = this;
     member.options.storage.rememberPeer(
       peer,
@@ -375,6 +378,7 @@ export class PeerAdmission<M> {
       (problem) =>
         member.post(() => {
           this.firstContacts.delete(peer);
+          this.unsavedDisks -= 1;
           if (problem !== undefined) {
             const text = `cannot store the disk id of ${memberName(this.config, peer)}: ${problem.text}`;
             throw new MemberStop(failure(problem.code, text, problem.exit));
