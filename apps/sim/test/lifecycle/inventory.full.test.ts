@@ -78,7 +78,7 @@ describe.each([
   ['members with engines', 'multi-paxos', { onDisk: true }, ['journal/', 'engine']],
   ['nodes', 'raft', { onNodes: true }, [...common, 'snapshots/', 'replicas/', /replicas.*snapshot$/u]],
   ['nodes with engines', 'zab', { onNodes: true, onDisk: true }, ['engine']],
-])('%s', (_, name, setup: { isClean?: boolean; onNodes?: boolean }, parts) => {
+])('%s', (_, name, setup: { isClean?: boolean; onNodes?: boolean; onDisk?: boolean }, parts) => {
   test('lose nothing when a file or folder is removed, emptied or older', { timeout: 300_000 }, async () => {
     const options = { selfRepair: false, snapshotCount: 3, healAfterMs: undefined };
     const cluster = await DirectedCluster.started({ ...setup, protocol: protocolNamed(name) ?? expect.unreachable(), options });
@@ -87,10 +87,11 @@ describe.each([
     await trial.start();
     await cluster.verify();
     for (const list of cluster.lists) for (let i = 0; i < 20; i++) await cluster.run(cluster.clients.append(cluster.at(0), list));
-    for (let i = 0; i < (setup.onNodes === true ? 8 : 0); i++)
-      await cluster.run(
-        cluster.node(0)[i % 2 === 0 ? 'createGroup' : 'dropGroup']('passing', i % 2 === 0 ? { machine: 'list' } : {}),
-      );
+    // These commands make the directory take a snapshot.
+    for (let i = 0; i < (setup.onNodes === true ? 4 : 0); i++) {
+      await cluster.run(cluster.node(0).createGroup('passing', { machine: 'list' }));
+      await cluster.run(cluster.node(0).dropGroup('passing'));
+    }
     await cluster.run(cluster.scene.sleep(2000));
     const newest = await trial.stopped(setup.isClean);
 

@@ -139,16 +139,16 @@ describe('an export cursor', () => {
 });
 
 test('at most 64 backups wait for an export', () => {
-  const exports = new CheckpointExports({ request() {}, error: (code: string) => code }, {});
+  const exports = new CheckpointExports({ request() {}, error: (code: string) => code } as never, {} as never);
   const answers: unknown[] = [];
   for (let i = 1; i <= 65; i++) exports.backUp({ index: 1, deadlineMs: 1, done: (code) => answers.push([i, code]) });
   expect(answers).toEqual([[65, 'E_OVERLOADED']]);
 });
 
 test('a request for a checkpoint that is not offered is denied once', () => {
-  const exports = new CheckpointExports({ request() {} }, {});
+  const exports = new CheckpointExports({ request() {} } as never, {} as never);
   let denials = 0;
-  exports.read(2, { done: () => denials++ });
-  for (let turn = 0; turn < 2; turn++) exports.proceed({ index: 1, meta: undefined }, false);
+  exports.read(2, { done: () => denials++ } as never);
+  for (let turn = 0; turn < 2; turn++) exports.proceed({ index: 1, meta: undefined } as never, false);
   expect(denials).toBe(1);
 });

@@ -20,18 +20,18 @@ test.each([
   ['call', true, 0],
 ])('after sixty checks of a %s, a member (leading: %s) tries %i handovers', (kind, leading, expected) => {
   let [check, handovers] = [() => {}, 0];
-  const host = { at: (_ms, run) => ((check = run), { cancel() {} }) };
+  const host = { at: (_ms: number, run: () => void) => ((check = run), { cancel() {} }) };
   const diskHealth = { checkMs: 100, note() {}, engineWaited() {}, handOverUnsettled: () => handovers++ };
   const member = {
     leading,
     alive: true,
     now: () => 0,
     log() {},
-    post: (task) => task(),
+    post: (task: () => void) => task(),
     diskHealth,
     options: { host, stateMachine: {} },
   };
-  const watch = new EngineWatch(member, {}, { isFull: false });
+  const watch = new EngineWatch(member as never, {} as DurableState, { isFull: false });
   const command = new Uint8Array(4);
   if (kind === 'call') watch.calling('checkpoint');
   for (let i = 0; i < 61; i++) {

@@ -13,6 +13,7 @@ test.each([
   const [part, lost] = [{ linkDown() {} }, vi.fn<() => void>()];
   const parts = {
     member: { role: { leader: 2 } },
+    time: { request() {} },
     pull: part,
     forwarding: part,
     forwarded: part,

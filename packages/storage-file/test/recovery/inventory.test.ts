@@ -24,7 +24,7 @@ function start(disk: SimDisk) {
 test('a journal whose newest segments are gone is refused after a crash', () => {
   const disk = new SimDisk({ random: seeded(1) });
   const { storage, write } = start(disk);
-  write({ entries: [noops(1, 1, { round: 1, leader: 1 })] });
+  write({ entries: [noops(1, 1, { round: 1, owner: 1 })] });
   while (storage.journal.stats()['segments'] === 1) write();
   disk.crash('kill');
   for (const path of disk.paths()) if (/[2-9]\.seg$/u.test(path)) disk.remove(path, succeeded);
