@@ -84,9 +84,12 @@ describe('checks', () => {
     const { applied } = member.replica.status();
     cluster.advance(9000);
     expect(member.http('PUT /v1/agent/check/pass/a/b?note=fine').status).toBe(200);
-    cluster.advance(9900);
-    expect(member.http('GET /v1/agent/checks').json).toMatchObject({ 'a/b': { Status: 'passing', Output: 'fine' } });
+    cluster.advance(100);
     expect(member.replica.status().applied).toBe(applied);
+    cluster.advance(9800);
+    expect(member.http('GET /v1/agent/checks').json).toMatchObject({ 'a/b': { Status: 'passing', Output: 'fine' } });
+    // The only entry has recorded the time.
+    expect(member.replica.status().applied).toBe(applied + 1);
     cluster.advance(300);
     expect(member.http('GET /v1/health/state/critical').json).toHaveProperty(
       [0, 'Output'],
