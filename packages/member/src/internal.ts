@@ -21,3 +21,4 @@ export { warnOfHang } from './engine/warn-of-hang.ts';
 export { readingContext } from './engine/reading-context.ts';
 export type { OpenedEngine } from './engine/reading-context.ts';
 export { sha256 } from '@noble/hashes/sha2.js';
+export { findDamage } from './repair/find-damage.ts';

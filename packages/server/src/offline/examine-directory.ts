@@ -12,7 +12,7 @@ import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import type { ServiceParts } from '../service/service-definition.ts';
 import { newDiskId, newIncarnationId, readStored, unsupported, withOpenStorage } from '@quorate/member/assembly';
 import { nodeHost } from '@quorate/host/node';
-import { protocolsOf } from '@quorate/member/internal';
+import { findDamage, protocolsOf } from '@quorate/member/internal';
 import { examinedMachine } from './examined-machine.ts';
 
 /** What a member would find if it started from a data directory. */
@@ -59,6 +59,9 @@ export async function recoverDirectory<T>(
   const { service, stateMachine, wholeLog = false } = program;
   const identity = { self, name, clusterId, genesis: copy.genesis ?? unknown };
   if (wholeLog) {
+    // The commit lengthens the journal, which could hide that the journal is too short. The start below checks the engine.
+    const damage = await findDamage(storage, expected, { name: stateMachine.name, version: stateMachine.version });
+    if (damage !== undefined) return damage;
     const commit = (): Promise<Failure | undefined> =>
       new Promise((resolve) => forceStorage(storage, { ...identity, peerUrls: [] }, resolve));
     const committed = await withOpenStorage(storage, expected, commit);

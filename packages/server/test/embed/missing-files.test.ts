@@ -61,7 +61,10 @@ test.each([
   await expect(open({ forceNewCluster: true })).rejects.toMatchObject({
     code,
   });
-  expect(await examineDirectory(at(), { service: '', stateMachine: plainMachine(state) }, () => 'sound')).toMatchObject({ code });
+  for (const wholeLog of [false, true])
+    expect(
+      await examineDirectory(at(), { wholeLog, service: '', stateMachine: plainMachine(state) }, () => 'sound'),
+    ).toMatchObject({ code });
   expect(checksums()).toEqual(before);
   for (const name of names) renameSync(join(root, name), at(name));
   expect(await run()).toBe(2);

@@ -128,7 +128,7 @@ function findUsedFile({ disk, directory }: Location, done: (path: string | undef
 }
 
 /** A volume that is not mounted looks the same, so this is the code for which self-repair needs its opt-in. */
-function stale(what: string): Failure {
+export function stale(what: string): Failure {
   return failure(
     'E_DATA_OLD',
     `${what}. Nothing was changed. Mount its volume, or put the newest files back. ${lostDataAdvice}`,

@@ -1,5 +1,14 @@
-import { invariant } from '@quorate/interface';
-import type { Journal, MemberId, ReplicaStorage, SharedStorage, SnapshotMeta, StoredReplica } from '@quorate/interface';
+import { invariant, isFailure } from '@quorate/interface';
+import type {
+  Failure,
+  Journal,
+  MemberId,
+  ReplicaStorage,
+  SharedStorage,
+  SnapshotMeta,
+  StoredMember,
+  StoredReplica,
+} from '@quorate/interface';
 import { FileStorage } from '../file-storage.ts';
 import type { Done } from '../io/whole-file.ts';
 import type { JournalContext } from '../journal/segment.ts';
@@ -8,6 +17,7 @@ import type { FileStorageOptions, GivenOptions } from '../options.ts';
 import type { ScrubTarget } from '../scrub/scrub.ts';
 import { DirectoryJournal, ReplicaJournal } from './replica-journal.ts';
 import { SnapshotFolders } from './snapshot-folders.ts';
+import { adviseNode } from './shared-failures.ts';
 import { SharedJournal } from './shared-journal.ts';
 import { directoryMember } from './shared-state.ts';
 
@@ -46,6 +56,10 @@ class FileSharedStorage extends FileStorage implements SharedStorage {
 
   get ordinal(): number {
     return this.parts?.journal.ordinal ?? 0;
+  }
+
+  override readMember(done: (member: StoredMember | Failure) => void): void {
+    super.readMember((member) => done(isFailure(member) ? adviseNode(member) : member));
   }
 
   replicas(): readonly StoredReplica[] {

@@ -1,9 +1,10 @@
 import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Failure, Host, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
-import { isCheckpointId } from '@quorate/interface/internal';
+import { isCheckpointId, isOwnSnapshotId } from '@quorate/interface/internal';
 import { inOrder } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
+import { stale } from '../recovery/inventory.ts';
 import { createFileSnapshots, removeOwnPartials } from '../snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from '../snapshots/file-snapshots.ts';
 import { snapshotIdOf, snapshotPath } from '../snapshots/snapshot-file.ts';
@@ -17,6 +18,7 @@ const idleMs = 1_000;
 /** The disk and the data directory of a node. */
 interface FolderContext extends SnapshotContext {
   readonly host: Pick<Host, 'at' | 'monotonicMs'>;
+  readonly incarnation: number;
 }
 
 /** The snapshots of a node's replicas, in the folders `replicas/MEMBER`. A replica gets its folder with its first snapshot. */
@@ -24,30 +26,41 @@ export class SnapshotFolders {
   readonly #context: FolderContext;
   readonly #stores = new Map<MemberId, ReplicaSnapshots>();
 
-  constructor({ disk, host, directory, onReadFailure, inventory, snapshotSuffix }: FolderContext) {
-    this.#context = { disk, host, directory, onReadFailure, inventory, snapshotSuffix };
+  constructor({ disk, host, directory, onReadFailure, inventory, snapshotSuffix, incarnation }: FolderContext) {
+    this.#context = { disk, host, directory, onReadFailure, inventory, snapshotSuffix, incarnation };
   }
 
-  /** A start that takes an inventory is refused if the snapshot of any replica is missing. */
+  /** A start that takes an inventory is refused if the folder of any replica contradicts the journal. */
   open(replicas: ReadonlyMap<MemberId, ReplicaState>, done: Done): void {
-    const { inventory } = this.#context;
+    const { disk, directory, inventory } = this.#context;
     const adopt = (next: Done): void => this.#adopt(replicas, next);
     if (inventory?.isReadOnly !== true) return adopt(done);
-    const checks = [...replicas.values()].map((replica) => (next: Done) => this.#check(replica, next));
-    inOrder([...checks, (next) => inventory.change(adopt, next)], done);
+    const check = (member: MemberId) => (next: Done) =>
+      listFolder(disk, `${directory}/replicas/${member}`, (names) =>
+        // A folder that cannot be read is damage, which fails only its own replica.
+        next(isFailure(names) ? undefined : this.#contradiction(member, replicas.get(member)?.log, names)),
+      );
+    listFolder(disk, `${directory}/replicas`, (names) => {
+      if (isFailure(names)) return done(names);
+      const members = new Set([...replicas.keys(), ...membersIn(names)]);
+      members.delete(directoryMember);
+      inOrder([...[...members].map(check), (next) => inventory.change(adopt, next)], done);
+    });
   }
 
-  /** The other replicas would go on to write snapshots, which would be lost when the right folder is put back. */
-  #check({ member, log: { snapshot } }: ReplicaState, done: Done): void {
-    if (member === directoryMember || snapshot === undefined || isCheckpointId(snapshot.id)) return done();
-    const directory = `${this.#context.directory}/replicas/${member}`;
-    listFolder(this.#context.disk, directory, (names) => {
-      // A folder that cannot be read is damage, which fails only its own replica.
-      if (isFailure(names) || names.some((name) => snapshotIdOf(name) === snapshot.id)) return done();
-      const what = `the snapshot ${snapshotPath({ ...this.#context, directory }, snapshot.id)}, which the journal continues from, is missing`;
-      const advice = 'Put the file back, or create it empty to have only that replica replaced';
-      done(failure('E_SNAP_MISSING', `${what}. Nothing was changed. ${advice}. ${lostDataAdvice}`, 65));
-    });
+  /** The whole node is refused, because the other replicas would write data that is lost when the right files are put back. */
+  #contradiction(member: MemberId, log: ReplicaState['log'] | undefined, names: readonly string[]): Failure | undefined {
+    const folder = { ...this.#context, directory: `${this.#context.directory}/replicas/${member}` };
+    const ids = names.flatMap((name) => snapshotIdOf(name) ?? []);
+    const later = ids.find((id) => isOwnSnapshotId(id, member) && Number(/-i(\d+)-/u.exec(id)?.[1]) >= folder.incarnation);
+    if (later !== undefined)
+      return stale(`the snapshot ${snapshotPath(folder, later)} is newer than the identity and the journal`);
+    const marked = log?.snapshot?.id;
+    if (marked === undefined || isCheckpointId(marked) || ids.includes(marked)) return undefined;
+    const what = `the snapshot ${snapshotPath(folder, marked)}, which the journal continues from, is missing`;
+    const advice =
+      'Put the file back, or create it empty to give up only that replica, which a quorum of its group then replaces';
+    return failure('E_SNAP_MISSING', `${what}. Nothing was changed. ${advice}. ${lostDataAdvice}`, 65);
   }
 
   /** Finds the folders, and removes what a crash has left behind: unfinished snapshots, and the folders of dropped replicas. */
@@ -63,10 +76,7 @@ export class SnapshotFolders {
     const find = (next: Done): void =>
       disk.list(`${directory}/replicas`, (names) => {
         if (isFailure(names)) return next(names);
-        inOrder(
-          names.filter((name) => /^[1-9]\d{0,15}$/u.test(name)).map((name) => adopt(Number(name))),
-          next,
-        );
+        inOrder(membersIn(names).map(adopt), next);
       });
     inOrder(
       [(next) => disk.makeDirectory(`${directory}/replicas`, next), (next) => disk.syncDirectory(directory, next), find],
@@ -89,6 +99,10 @@ export class SnapshotFolders {
   close(): void {
     for (const store of this.#stores.values()) store.close();
   }
+}
+
+function membersIn(folders: readonly string[]): MemberId[] {
+  return folders.filter((name) => /^[1-9]\d{0,15}$/u.test(name)).map(Number);
 }
 
 class ReplicaSnapshots implements SnapshotStore {

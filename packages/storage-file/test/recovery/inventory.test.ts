@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { sampleIdentity } from '@quorate/conformance/storage';
 import { noops } from '@quorate/interface';
-import { fileStorage } from '../../src/index.ts';
+import { fileSharedStorage, fileStorage } from '../../src/index.ts';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';
 
 const host = { monotonicMs: () => 0, endOfTurn: () => undefined, at: (_, run) => (run(), { cancel() {} }) };
 const succeeded = (failed?: unknown): void => expect(failed).toBeUndefined();
 
 /** Opens a storage as a start does. All calls on this disk complete at once. */
-function start(disk: SimDisk) {
-  const storage = fileStorage({ directory: 'data', disk, host, segmentBytes: 8192, reserve: false });
+function start(disk: SimDisk, create = fileStorage) {
+  const storage = create({ directory: 'data', disk, host, segmentBytes: 8192, reserve: false });
   let [identity, code] = [undefined, undefined];
   storage.open({ ...sampleIdentity, isReadOnly: true }, (found) => (identity = found));
   storage.journal.open((found) => (code = found.code));
@@ -46,4 +46,17 @@ test('a forgotten peer leaves the identity and the later segments', () => {
     [{ member: 8 }],
     [{ member: 8 }],
   ]);
+});
+
+test.each([
+  ['s9-m7-i1-n1', undefined],
+  ['s9-m8-i2-n1', undefined],
+  ['s9-m7-i2-n1', 'E_DATA_OLD'],
+])('the second start of a node finds %s in the folder of the unknown replica 7: %s', (id, code) => {
+  const disk = new SimDisk({ random: seeded(1) });
+  start(disk, fileSharedStorage).storage.close(succeeded);
+  const path = `data/replicas/7/${id}.snapshot`;
+  disk.makeDirectory('data/replicas/7', succeeded);
+  disk.open(path, 'create', (file) => disk.close(file));
+  expect([start(disk, fileSharedStorage).code, disk.paths().includes(path)]).toEqual([code, code !== undefined]);
 });
