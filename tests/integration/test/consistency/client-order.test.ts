@@ -5,14 +5,13 @@ import { multiPaxos } from '@quorate/multi-paxos';
 import { type Member, nodeHost, openMember } from '@quorate/server';
 import { memoryStorage } from '@quorate/storage-memory';
 import { memoryNetwork } from '@quorate/transport-memory';
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { appendLog } from '../fixtures/append-log.ts';
 import { losingTransport } from '../fixtures/losing-transport.ts';
 import { watchedCore, wordIn } from '../fixtures/watched-core.ts';
 import { cleanUps, inVirtualTime, until } from '../fixtures/virtual-time.ts';
 
 let host = nodeHost();
-beforeEach(() => void (host = nodeHost()));
 const names = ['n1', 'n2', 'n3'] as const;
 const peerUrl = (name: string): string => `tcp://127.0.0.1:${name.slice(1)}`;
 const nativeClientUrl = (name: string): string => `tcp://127.0.0.2:${name.slice(1)}`;
@@ -38,6 +37,8 @@ const linesOf = async (member: Member): Promise<string[]> => {
 
 /** Starts three members of Multi-Paxos, with the first one as the leader, over a network that can lose frames. */
 async function started(lossRules: LossRules): Promise<{ nodes: Node[]; network: ReturnType<typeof memoryNetwork> }> {
+  // A host that is created before the virtual clock does not follow that clock.
+  host = nodeHost();
   const network = memoryNetwork({ host, mode: 'serialised' });
   const nodes = await Promise.all(
     names.map(async (name): Promise<Node> => {
