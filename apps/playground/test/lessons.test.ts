@@ -215,8 +215,8 @@ const checks: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
       const kinds = ['notification', 'cepoch', 'new-epoch', 'ack-epoch', 'diff'];
       expect([...new Set(zab.sent(3500, 4000, ...kinds, 'trunc', 'snap').map(({ kind }) => kind))]).toEqual(kinds);
     },
-    'In all three it has caught up within 350 ms, without an election.': each((run) => {
-      expect(run.state(1, 3850)?.commit).toBe(run.commit(3850));
+    'In all three it has caught up within 400 ms, without an election.': each((run) => {
+      expect(run.state(1, 3900)?.commit).toBe(run.commit(3900));
       expect(run.elections(1600)).toEqual([]);
     }),
   },

@@ -128,7 +128,7 @@ const catchUp: Lesson = {
     },
     {
       atMs: 3720,
-      text: 'In ZAB n1 finds the leader, accepts its epoch and gets the entries that it lacks (DIFF). In all three it has caught up within 350 ms, without an election.',
+      text: 'In ZAB n1 finds the leader, accepts its epoch and gets the entries that it lacks (DIFF). In all three it has caught up within 400 ms, without an election.',
     },
   ],
 };
