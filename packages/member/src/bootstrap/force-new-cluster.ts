@@ -1,4 +1,4 @@
-import { failure, isFailure } from '@quorate/interface';
+import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Config, CoreKind, Failure, StateMachine } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import type { ReplicaOptions } from '@quorate/replica';
@@ -62,7 +62,9 @@ export async function forceNewCluster(
     machine: { service, name: stateMachine.name },
   };
   const damage = await findDamage(storage, expected, stateMachine);
-  if (damage !== undefined) return damage;
+  // The usual advice needs a running cluster.
+  const instead = 'Force the new cluster from another member’s data directory, or restore a backup.';
+  if (damage !== undefined) return { ...damage, text: damage.text.replace(lostDataAdvice, instead) };
   const options = { ...identity, clusterId, wallMs, recovery: command && { ...command, wallMs } };
   const check = protocolCheck(program, { protocol: stored.owner.protocol, config: identity.genesis });
   const result = await withOpenStorage(storage, expected, async () => {
