@@ -107,8 +107,8 @@ test('a salvage reads the database, and changes nothing', slow, async () => {
   expect(await textsOf(node)).toEqual(round(0));
 });
 
-test('a flipped bit stops the replica, also where RocksDB drops synced batches in silence', slow, async () => {
-  expect(await flipBits([/\.log$/u, /\.blob$/u], () => 0.3)).toEqual(['E_DATA_DAMAGED', 'E_DATA_DAMAGED']);
+test('a flipped bit stops the replica, or the start where RocksDB drops synced batches in silence', slow, async () => {
+  expect(await flipBits([/\.log$/u, /\.blob$/u], () => 0.3)).toEqual(['E_DATA_OLD at the start', 'E_DATA_DAMAGED']);
 });
 
 test('dropping a space gives its disk space back', slow, async () => {

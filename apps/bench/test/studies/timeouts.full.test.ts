@@ -13,7 +13,8 @@ test('a longer timeout trades needless elections and traffic for a slower recove
   expect(long?.idle?.elections).toBe(0);
   // Each of 90 heartbeats is a request to two followers, and their responses. Pauses delay some.
   expect(long?.idle?.messages).toBeGreaterThan(0.8 * 360);
-  expect(long?.idle?.messages).toBeLessThan(1.02 * 360);
+  // Six entries record the time. Each is replicated and committed, and makes the members report their progress to each other.
+  expect(long?.idle?.messages).toBeLessThan(1.02 * 360 + 6 * 18);
   expect(Math.max(...(short?.recoveriesMs as number[]))).toBeLessThan(Math.min(...(long?.recoveriesMs as number[])));
   expect(stdout).toMatch(/Raft had no needless election in 1 minute with a timeout of 2000\sms/u);
 });

@@ -254,7 +254,7 @@ describe('a data directory', () => {
       prepare: () => rm(join(plan(stopped).directory, 'identity')),
       flags: () => flags(stopped),
       exit: 65,
-      text: /^E_IDENTITY_MISSING: the identity file .+identity is missing although there is a journal\. /u,
+      text: /^E_IDENTITY_MISSING: the identity file .+identity is missing although there is .+lives\. /u,
     },
     {
       what: 'below a parent that takes none',
