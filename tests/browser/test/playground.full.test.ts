@@ -145,7 +145,7 @@ describe.skipIf(lacksChromium)('the playground', () => {
       expect.arrayContaining(['zxid ⟨1, 5⟩', 'entries 5 of epoch 1']),
     );
     await page.keyboard.press('Shift+ArrowRight');
-    await shows(page, '.figures tr:nth-child(4)').toEqual(['Commits 5 4 5']);
+    await shows(page, '.figures tr:nth-child(4)').toEqual(['Commits 6 4 4']);
     await page.getByRole('button', { name: 'n2, acceptor' }).press('Enter');
     await shows(page, '.inspector.selected').toEqual(
       [/^n2 follower currentTerm 1 /u, /^n2 acceptor .* promised ballot 1\.3 /u, /^n2 follower .* lastZxid /u].map((pattern) =>
@@ -170,8 +170,8 @@ describe.skipIf(lacksChromium)('the playground', () => {
   });
 
   test('a click on a line of the diagram selects its message', async () => {
-    const page = await open(`${url}#lesson=catch-up&at=3800`);
-    // The answer from n4 to n1, sent at 3779 ms, crosses the line of n3 about 7 ms later.
+    const page = await open(`${url}#lesson=catch-up&at=3877`);
+    // The answer from n4 to n1, sent at 3856 ms, crosses the line of n3 about 7 ms later.
     const { width = 0 } = (await page.locator('canvas').nth(1).boundingBox()) ?? {};
     await page
       .locator('canvas')

@@ -134,7 +134,7 @@ const needlessFailover: InjectedBug = {
 const blindDemotion: InjectedBug = {
   ...common,
   name: 'blind-demotion',
-  seeds: [41, 10, 11, 12],
+  seeds: [29, 43, 114],
   text: 'a second Redis primary is demoted whatever it holds',
   service: misreadingInfo((text) => text.replaceAll(/^(master_replid|master_repl_offset):.*/gmu, '$1:0')),
 };

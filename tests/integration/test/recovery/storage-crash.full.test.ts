@@ -54,11 +54,11 @@ describe('a member that crashes after any disk operation', () => {
 });
 
 describe('a member on a bad disk', () => {
-  it('recovers a prefix in every incarnation despite failed syncs, short writes, torn sectors and power loss (40 members, 6 starts each)', () => {
+  it('recovers a prefix in every incarnation despite failed syncs, short writes, torn sectors and power loss (50 members, 6 starts each)', () => {
     let failures = 0;
     let torn = 0;
     let lost = 0;
-    for (let seed = 1; seed <= 40; seed++) {
+    for (let seed = 1; seed <= 50; seed++) {
       const faults = Object.assign(healthyDisk(), { shortWrites: 0.1, tornSectors: 0.3 });
       Object.assign(faults.sync, { ms: 1, spreadMs: 5 });
       Object.assign(faults.write, { ms: 0, spreadMs: 1 });
