@@ -1,4 +1,5 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
+export { closeTimeoutMs } from './options/close-timeout.ts';
 export { certificateSamples, diskSamples, memorySamples } from './resource-samples.ts';
 export { withRepairAdvice } from './repair/repair-options.ts';
 export { changeSamples, repairSamples } from './repair/repair-samples.ts';

@@ -10,6 +10,7 @@ import { errorOf } from './errors/failures.ts';
 import { withExecute } from './leader-task/while-leader.ts';
 import type { AnyLeadership, LeaderTask, TaskOf } from './leader-task/while-leader.ts';
 import type { OperatorCalls } from './operator-calls.ts';
+import { closeTimeoutMs } from './options/close-timeout.ts';
 import { executeOptionNames, readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 
 /** A running member with a state machine. It offers a replica's `execute`, `read`, `subscribe` and `status`, the membership calls and `close`. */
@@ -46,6 +47,8 @@ export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 
    * have moved or still may.
    */
   transferLeadership(name?: string, options?: CallOptions): Promise<string>;
+  /** `timeoutMs` bounds the whole shutdown, including the snapshot of a plain state. Default: 8 s. */
+  close(options: Pick<CallOptions, 'timeoutMs'>): Promise<void>;
   /**
    * Shuts down gracefully: transfers leadership, finishes the committed commands, and closes files and sockets. It may be called
    * more than once.
@@ -70,9 +73,9 @@ export function memberOf(
   const changeDeadlineMs = (options: CallOptions | undefined): number =>
     host.monotonicMs() + (warnOfUnknown('a membership call', options)?.timeoutMs ?? scaledWaitMs(changeMs, electionTimeoutMs));
   let closing: Promise<void> | undefined;
-  const close = (): Promise<void> =>
+  const close = (timeoutMs = closeMs): Promise<void> =>
     new Promise((resolve, reject) => {
-      replica.stop({ handOver: true, deadlineMs: host.monotonicMs() + closeMs }, (failed) =>
+      replica.stop({ handOver: true, deadlineMs: host.monotonicMs() + timeoutMs }, (failed) =>
         // A removed member may learn of its removal just before or during its shutdown. Both mean that it has stopped as intended.
         failed === undefined || failed.code === 'E_REMOVED' ? resolve() : reject(errorOf(failed)),
       );
@@ -97,9 +100,10 @@ export function memberOf(
     transfer: (to) => replica.transfer(to),
     transferLeadership: (name, options) =>
       (replica as Required<Replica>).transferLeadership(name, warnOfUnknown('transferLeadership', options)),
-    close: () => {
+    close: (options?: unknown) => {
+      const timeoutMs = closeTimeoutMs(options);
       changes.stopped(undefined);
-      closing ??= close().finally(onClosed);
+      closing ??= close(timeoutMs).finally(onClosed);
       return closing;
     },
   } satisfies Omit<Member, keyof Closable>);

@@ -13,6 +13,7 @@ import { TenureManager } from './commands/tenure-manager.ts';
 import { Components } from './components.ts';
 import { ControlPlane } from './control-plane.ts';
 import { CoreDriver } from './core-driver.ts';
+import { assembleDeploys, type Deploys } from './deploys/deploys.ts';
 import { JournalWatch } from './disk-health/journal-watch.ts';
 import { Eras } from './eras/eras.ts';
 import { Features } from './features/features.ts';
@@ -42,7 +43,7 @@ import { Turn } from './turn.ts';
 import { VersionNegotiator } from './versions/version-negotiator.ts';
 
 /** The components that the calls of a replica and the functions here use. */
-export interface MemberParts<M> {
+export interface MemberParts<M> extends Deploys<M> {
   readonly member: SharedState<M>;
   readonly turn: Turn<M>;
   readonly messages: PeerMessages<M>;
@@ -123,7 +124,12 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   });
   const waiters = createWaiters(member);
   const applied = options.compareStatesEvery > 0 ? (ordinal: number) => later().comparison.applied(ordinal) : undefined;
-  const apply: Apply<M> = new Apply(member, waiters, { applied, tenureBegun: () => later().tenures.begun() });
+  const apply: Apply<M> = new Apply(member, waiters, {
+    applied,
+    tenureBegun: () => later().tenures.begun(),
+    firstCommand: (stamp) => later().deploySnapshots?.firstCommand(stamp),
+    activated: (index) => later().deploySnapshots?.activated(index),
+  });
   const superseded = (peer: MemberId): void => links.endSuperseded(peer);
   const tracker = new IncarnationTracker(member, { worked: () => links.handshakes.worked(), superseded });
   const features: Features<M> = new Features({ member, apply, tracker });
@@ -143,7 +149,8 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const proposals = new Proposals<M>({ member, features, apply, links, writer, waiters, clock, forwarding, disk, engineWatch });
   const isJoining = (): boolean => later().membership.joining.isActive;
   const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice: () => later().membership.joiningAdvice() });
-  const commands = { clock, forwarding, proposals };
+  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads });
+  const commands = { clock, forwarding, proposals, ...deploys };
   return { member, features, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
 }
 

@@ -1,5 +1,6 @@
 import { DrainingLink } from './commands/draining-link.ts';
 import type { Components, Uses } from './components.ts';
+import type { UpgradeTrials } from './deploys/upgrade-trials.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership/membership.ts';
 import type { Links } from './peers/links.ts';
@@ -23,6 +24,7 @@ interface ControlParts<M> {
   readonly time: Uses<TimeRecorder<M>, 'proceed'>;
   readonly membership: Uses<Membership<M>, 'leadership' | 'adoptApplied' | 'proceed'>;
   readonly eras: Uses<Eras<M>, 'proceed'> | undefined;
+  readonly trials: Uses<UpgradeTrials<M>, 'work'> | undefined;
   readonly draining: DrainingLink<M>;
   readonly catchUp: Uses<CatchUp<M>, 'proceed'>;
   readonly removed: Uses<RemovedMembers<M>, 'proceed'>;
@@ -82,6 +84,7 @@ export class ControlPlane<M> {
 
   readonly afterCommands: Phase = (now) => {
     this.parts.membership.adoptApplied();
+    this.parts.trials?.work();
     this.parts.eras?.proceed(now);
     this.parts.draining.proceed(now);
     this.parts.catchUp.proceed();

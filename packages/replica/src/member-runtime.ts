@@ -212,6 +212,7 @@ export class MemberRuntime<M> implements Replica {
         versionInForce: member.versionInForce,
       },
       ...this.parts.versions.status(),
+      ...this.parts.trials?.status(),
       ...this.parts.features.status(),
       ...member.memory.status(),
       ...(member.alive && this.certificates?.status()),

@@ -75,6 +75,8 @@ export interface ReplicaStatus {
      */
     readonly upgrading?: boolean;
   };
+  /** Why a version of a plain state is not activated: `upgrade` has failed on a copy at `member`. The leader knows of every member. */
+  readonly failedUpgrade?: { readonly version: number; readonly member: string; readonly problem: string };
   /** The features that need every member, with the names of the members that are not known to support them. Absent if there are none. */
   readonly pendingFeatures?: readonly { readonly feature: string; readonly waitsFor: readonly string[] }[];
   /** Members whose state differed at the last comparison of states (`compareStatesEvery`). */

@@ -4,6 +4,7 @@ import type { AppliedState } from './apply/applied-state.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { Forwarding } from './commands/forwarding.ts';
 import type { Uses } from './components.ts';
+import type { DeploySnapshots } from './deploys/deploy-snapshots.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import type { Member } from './member.ts';
@@ -31,6 +32,7 @@ export interface ShutdownParts<M> {
   readonly clientServer: Uses<NativeClientServer<M>, 'flush'> | undefined;
   readonly startup: Uses<Startup<M>, 'listening' | 'closeStorage' | 'done'>;
   readonly time: Uses<TimeRecorder<M>, 'beforeStop' | 'isOverdue'>;
+  readonly deploySnapshots: Uses<DeploySnapshots<M>, 'stage' | 'proceedToStop' | 'closing'> | undefined;
   readonly stopComponents: () => void;
 }
 
@@ -49,6 +51,8 @@ export class Shutdown<M> {
   private readonly parts: ShutdownParts<M>;
   private readonly callbacks: ((problem?: Failure) => void)[] = [];
   private deadlineMs = Number.POSITIVE_INFINITY;
+  /** Requests that cannot finish, as without a quorum, must leave time for the snapshot. */
+  private snapshotDueMs = Number.POSITIVE_INFINITY;
   /** The member that leadership is being transferred to, if any. */
   private transferTarget: MemberId | undefined;
   /** The time until which to wait for the new leader. Undefined until this member has stepped down. */
@@ -56,6 +60,8 @@ export class Shutdown<M> {
   private awaitsNewLeader = false;
   /** The time until which to wait for the entry that records a quiet period. Undefined if none is expected. */
   private recordDueMs: number | undefined;
+  /** Defined if this stop ends with a snapshot. */
+  private snapshot: ShutdownParts<M>['deploySnapshots'];
 
   constructor(parts: ShutdownParts<M>) {
     this.parts = parts;
@@ -76,6 +82,7 @@ export class Shutdown<M> {
     }
     this.callbacks.push(done);
     this.deadlineMs = Math.min(this.deadlineMs, options.deadlineMs);
+    this.snapshotDueMs = Math.min(this.snapshotDueMs, (member.now() + this.deadlineMs) / 2);
     if (member.state === 'stopping') {
       // A second call may have set an earlier deadline, so run a turn to rearm the timer.
       member.request();
@@ -87,6 +94,7 @@ export class Shutdown<M> {
       if (!wasRunning) return;
       proposals.refusals.giveUpWaiting('this member began to shut down');
       this.parts.forwarding.refuseAllFurther();
+      if (options.handOver) this.snapshot = this.parts.deploySnapshots;
       if (options.handOver && this.parts.time.beforeStop())
         this.recordDueMs = member.now() + scaledWaitMs(recordTimeoutMs, member.protocols.core.electionTimeoutMs);
       if (options.handOver && !hasFixedLeader(member.protocols.core)) this.beginTransfer();
@@ -126,18 +134,30 @@ export class Shutdown<M> {
     const transferDone = this.transferTarget === undefined || !(member.leading || this.awaitsNewLeader);
     const finished = proposals.waiters.pending === 0 && reads.pending === 0 && apply.unapplied === 0;
     if (now >= (this.recordDueMs ?? now) || !this.parts.time.isOverdue) this.recordDueMs = undefined;
-    if ((transferDone && finished && this.recordDueMs === undefined) || now >= this.deadlineMs) this.close();
+    const isQuiet = transferDone && finished && this.recordDueMs === undefined;
+    if (now >= this.deadlineMs || this.mayClose(isQuiet, now)) this.close();
+  }
+
+  private mayClose(isQuiet: boolean, now: number): boolean {
+    const { snapshot } = this;
+    if (snapshot === undefined) return isQuiet;
+    return (isQuiet || snapshot.stage !== 'running' || now >= this.snapshotDueMs) && snapshot.proceedToStop(now);
   }
 
   get controlDeadlineMs(): number {
     if (this.parts.member.state !== 'stopping') return Number.POSITIVE_INFINITY;
-    const dueMs = Math.min(this.deadlineMs, this.recordDueMs ?? this.deadlineMs);
+    const dueMs = Math.min(
+      this.snapshot?.stage === 'running' ? this.snapshotDueMs : this.deadlineMs,
+      this.deadlineMs,
+      this.recordDueMs ?? this.deadlineMs,
+    );
     return this.awaitsNewLeader ? Math.min(dueMs, this.newLeaderDueMs ?? dueMs) : dueMs;
   }
 
   private close(): void {
     const { member, writer, apply, snapshots, pull, clientServer, links, startup } = this.parts;
     const { transport, clientTransport } = member.options;
+    this.snapshot?.closing();
     this.parts.stopComponents();
     clientServer?.flush();
     links.flush();

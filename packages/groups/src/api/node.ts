@@ -2,7 +2,7 @@ import { argumentError, describeValue } from '@quorate/interface';
 import { scaledWaitMs } from '@quorate/interface/internal';
 import type { Closable } from '@quorate/member';
 import { closable, errorOf } from '@quorate/member/assembly';
-import { whenReady } from '@quorate/member/internal';
+import { closeTimeoutMs, whenReady } from '@quorate/member/internal';
 import type { CallOptions, ReplicaStatus } from '@quorate/replica';
 import { nodeMetrics } from '../metrics/node-metrics.ts';
 import type { NodeContext } from '../node/node-context.ts';
@@ -39,6 +39,8 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
    * that nodes hold back, and its certificates. `memory` and `certificates` are absent unless `@quorate/server` runs the node.
    */
   status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'certificates'>;
+  /** `timeoutMs` bounds the whole shutdown, including the snapshots of plain states. Default: 8 s, or more with a long election timeout. */
+  close(options: Pick<CallOptions, 'timeoutMs'>): Promise<void>;
   /** Shuts down gracefully: transfers leaderships, finishes the calls in flight, and closes files and sockets. It may be called more than once. */
   close(): Promise<void>;
 }
@@ -67,12 +69,11 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     return groupHandle(context, tasks, { name, machine, isPlain: typeof machines[machine] !== 'function' }) as never;
   };
   let closing: Promise<void> | undefined;
-  const close = (): Promise<void> =>
+  const close = (timeoutMs = scaledWaitMs(closeMs, context.electionTimeoutMs)): Promise<void> =>
     new Promise((resolve, reject) => {
       tasks.close();
-      runtime.stop(
-        { handOver: true, deadlineMs: context.host.monotonicMs() + scaledWaitMs(closeMs, context.electionTimeoutMs) },
-        (failed) => (failed === undefined || failed.code === 'E_REMOVED' ? resolve() : reject(errorOf(failed))),
+      runtime.stop({ handOver: true, deadlineMs: context.host.monotonicMs() + timeoutMs }, (failed) =>
+        failed === undefined || failed.code === 'E_REMOVED' ? resolve() : reject(errorOf(failed)),
       );
     });
   return closable({
@@ -93,6 +94,6 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
         ...(certificates && { certificates }),
       };
     },
-    close: () => (closing ??= close()),
+    close: (options?: unknown) => (closing ??= close(closeTimeoutMs(options))),
   });
 }

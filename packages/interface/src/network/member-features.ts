@@ -6,4 +6,6 @@ export interface MemberFeatures {
   readonly incarnation: number;
   /** A set of bits, whose meanings `@quorate/replica` defines. */
   readonly features: number;
+  /** As in the member's hello. */
+  readonly commandTypes?: string;
 }

@@ -31,6 +31,8 @@ export type RuntimeMessage =
   | StateHash
   | ClockReading
   | HistoryReport
+  /** A leader's request to try an upgrade on the state at `index` or later. The answer has `problem`, which is empty after a success. */
+  | { readonly kind: 'upgrade-trial'; readonly version: number; readonly index: number; readonly problem?: string }
   /** A step of a change of protocol, which follows as JSON. */
   | { readonly kind: 'era' }
   | MembershipMessage;
@@ -91,6 +93,8 @@ export interface Hello {
   readonly hasChangedProtocol?: boolean;
   /** The sender's features as a set of bits, and what it knows of the other members. Absent up to Preview 5, which has only the `takes…` fields. */
   readonly features?: { readonly own: number; readonly known: readonly MemberFeatures[] };
+  /** The checksums of the types of commands that the sender's state declares. */
+  readonly commandTypes?: string;
 }
 
 /** Tells a peer the id of the cluster's history, or the candidate for it that the sender has stored. It needs `Presence.takesHistory`. */

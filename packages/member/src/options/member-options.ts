@@ -258,7 +258,7 @@ const rules = {
 } satisfies OptionRules<Omit<ResolvedMemberOptions<never>, 'stateMachine'>>['rules'];
 
 const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
-  defaults: { version: 1, upgrade: undefined, prepare: undefined, trial: undefined },
+  defaults: { version: 1, upgrade: undefined, prepare: undefined, trial: undefined, undefinedInOldEntries: undefined },
   rules: {
     name: { words: 'a name', accepts: (value) => typeof value === 'string' && value !== '' },
     initial: { words: 'an object or a list, such as { total: 0 }', accepts: (value) => typeof value === 'object' },
@@ -267,6 +267,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     upgrade: { type: 'function' },
     prepare: { type: 'function' },
     trial: { oneOf: [true, false] },
+    undefinedInOldEntries: { oneOf: ['keep', 'delete'] },
   },
   contradictions(state) {
     const problem = plainProblem(state.initial, 'state');

@@ -1,5 +1,6 @@
 import { argumentError } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import { typeOf, unknownType, withCommandTypes } from './deploys/command-checks.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 
 /** The functions that apply commands, by the commands' `type`. The rules for `StateDefinition.apply` hold for each. */
@@ -38,7 +39,7 @@ export interface CommandsDefinition<State extends object, H extends Handlers<Sta
 
 /**
  * Defines a state whose commands are objects with a `type`, each with its own fields and reply. `execute` then checks the fields
- * and returns the reply's type. A command of an unknown type is refused before it is replicated, with `E_STATE_MACHINE` and the
+ * and returns the reply's type. A type that any member lacks is refused before it is replicated, with `E_STATE_MACHINE` and the
  * outcome `not-applied`. Throws `E_USAGE` if `commands` is not an object of functions.
  *
  * @example
@@ -59,10 +60,10 @@ export function defineState<State extends object, H extends Handlers<State>>(
 ): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>> {
   const handlers = handlersOf<State>(definition);
   const handlerOf = (command: unknown): Handlers<State>[string] => {
-    const type = (command as { readonly type?: unknown } | null)?.type;
+    const type = typeOf(command);
     const handler = handlers.get(type);
     if (handler !== undefined) return handler;
-    throw new TypeError(`the command's type is ${JSON.stringify(type)} (allowed: ${[...handlers.keys()].join(', ')})`);
+    throw unknownType(type, handlers.keys());
   };
   const { commands: _commands, ...others } = definition;
   return {
@@ -71,8 +72,11 @@ export function defineState<State extends object, H extends Handlers<State>>(
       handlerOf(command);
       return definition.prepare === undefined ? command : definition.prepare(command);
     },
-    apply: (state, command, stamp, out) =>
-      handlerOf(command)(state, command as never, stamp, out as Output) as ResultOf<H[keyof H]>,
+    apply: withCommandTypes(
+      [...handlers.keys()],
+      (state: State, command: unknown, stamp: Stamp, out: unknown) =>
+        handlerOf(command)(state, command as never, stamp, out as Output) as ResultOf<H[keyof H]>,
+    ),
   };
 }
 

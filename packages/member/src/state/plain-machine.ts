@@ -1,10 +1,10 @@
 import { argumentError, ConsensusError, crc32, decodeText, describeValue, encodeText } from '@quorate/interface';
 import type { AnswerReader, ApplySink, SnapshotReader, StateMachine } from '@quorate/interface';
+import { plainDeploys, type PlainDeploys } from './deploys/plain-deploys.ts';
 import { initialNamed, machineNameOf } from './initial-state.ts';
 import { plainProblem } from './plain-data.ts';
 import type { PlainKind } from './plain-data.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
-import { deleteUndefined, UndefinedProperties } from './undefined-properties.ts';
 import { plainGuards } from './memory/plain-guards.ts';
 import { isStackOverflow } from './memory/stack-trial.ts';
 
@@ -38,7 +38,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   let name = machineNameOf(definition.name, initial);
   const output = outputTo(() => sink);
 
-  const holes = new UndefinedProperties();
+  const { rules, checks, hooks } = plainDeploys(definition, () => ({ state, from: stateVersion, describe: textOf }));
 
   const text = (): Uint8Array => encodeText(stateJson(state));
 
@@ -46,7 +46,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     if (stateVersion >= version) return;
     while (definition.upgrade !== undefined && stateVersion < version) definition.upgrade(state, ++stateVersion);
     stateVersion = version;
-    deleteUndefined(state);
+    rules.afterUpgrade(state);
   };
 
   return {
@@ -61,30 +61,38 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     versionActivated: upgrade,
     version: definition.version ?? 1,
     state: () => state,
-    ...guarding(definition, () => state),
+    ...hooks,
+    ...guarding(definition, () => state, { rules, checks }),
     apply(command, stamp, out) {
       upgrade(stamp.version ?? 1);
+      rules.beforeCommand(command, stamp);
+      const typed = checks.typed(command, stamp);
       commands += 1;
       sink = out;
       let answer: Answer;
       try {
-        const reply: unknown = definition.apply(state, JSON.parse(decodeText(command) ?? '') as Command, stamp, output);
+        const reply: unknown = definition.apply(
+          state,
+          (typed ?? JSON.parse(decodeText(command) ?? '')) as Command,
+          stamp,
+          output,
+        );
         // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
         // a different moment on each member.
         if (isPromise(reply)) return reply as void;
         answer = out.awaited ? answerOf(reply, state, commands) : {};
       } catch (error) {
         if (isStackOverflow(error)) throw error;
-        answer = { error: `apply of ${definition.name} threw ${textOf(error)}` };
+        answer = { error: checks.threw(textOf(error), stamp) };
       }
       sink = undefined;
-      holes.applied(state, stamp.ordinal);
+      rules.afterCommand(state, stamp);
       if (out.awaited) out.reply(encodeAnswer(answer));
     },
     query: (request) => (isWholeState(request) ? text() : new Uint8Array(0)),
     read: (request) => (isWholeState(request) ? chunkReader(text()) : new Uint8Array(0)),
     stateHash: () => crc32(text(), 0),
-    snapshot: () => ({ ...chunkReader(encodeText(holes.note(state) + stateJson(state))), version: stateVersion }),
+    snapshot: () => ({ ...chunkReader(encodeText(rules.noted(state, stateJson(state)))), version: stateVersion }),
     restore(version = 1) {
       const chunks: Uint8Array[] = [];
       return {
@@ -92,7 +100,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
         finish: () => {
           const json = decodeText(joined(chunks)) ?? '';
           state = JSON.parse(json) as State;
-          holes.restored(state, json);
+          rules.restored(state, json);
           stateVersion = version;
         },
       };
@@ -131,17 +139,21 @@ function answerOf(reply: unknown, state: object, count: number): Answer {
 function guarding<State extends object, Command>(
   definition: Pick<StateDefinition<State, Command, unknown, never>, 'prepare' | 'apply' | 'trial'>,
   current: () => State,
+  { rules, checks }: Omit<PlainDeploys, 'hooks'>,
 ): Pick<StateMachine, 'prepare' | 'memoryUse' | 'grows'> {
   const { checkStack, ...guards } = plainGuards(definition, current);
   return {
     ...guards,
     prepare(given, stamp) {
-      const command =
-        definition.prepare === undefined
-          ? given
-          : encodeCommand(definition.prepare(JSON.parse(decodeText(given) ?? '') as Command));
+      let command = given;
+      if (definition.prepare !== undefined || checks.types !== undefined) {
+        const parsed = JSON.parse(decodeText(given) ?? '') as Command;
+        const prepared = definition.prepare === undefined ? parsed : definition.prepare(parsed);
+        command = encodeCommand(prepared);
+        checks.beforeProposal(prepared);
+      }
       checkStack(command, stamp);
-      return command;
+      return rules.marked(command);
     },
   };
 }

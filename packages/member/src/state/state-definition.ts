@@ -33,9 +33,15 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    */
   readonly version?: number;
   /**
-   * Migrates the state in place from `version - 1` to `version`. It runs once, at the log entry that activates that version.
+   * Migrates the state in place from `version - 1` to `version`. It runs at the log entry that activates that version, and before
+   * that on a copy, so it must change nothing else. If it throws there or returns a new state, the version is not activated.
    */
   upgrade?(state: State, version: number): void;
+  /**
+   * What becomes of `undefined` properties in the log entries of Previews 1 to 5: Previews 1 to 4 kept them. Default: `delete`, with a
+   * warning if that may change what such an entry did.
+   */
+  readonly undefinedInOldEntries?: 'keep' | 'delete';
 }
 
 /** The last argument of `apply`. Annotate it, as in `out: Output<JobEvent>`, to give the state's events a type. */

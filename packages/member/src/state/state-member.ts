@@ -105,6 +105,6 @@ export function stateMemberOf(
     changeProtocol: (protocol, options) => member.changeProtocol(protocol, options),
     transfer: (to) => member.transfer(to),
     transferLeadership: (name, options) => member.transferLeadership(name, options),
-    close: () => member.close(),
+    close: member.close,
   } satisfies Omit<StateMember<object, unknown, unknown>, keyof Closable>);
 }

@@ -1,37 +1,38 @@
-import { decodeText, encodeText } from '@quorate/interface';
+import type { Hole, Note } from './deploys/snapshot-note.ts';
 import { plainProblem } from './plain-data.ts';
 
 /** A state of up to so many values is swept after each command. A larger one is swept so rarely that a command pays for one value. */
 const smallValues = 64;
-/** The whitespace of JSON. Each byte stands for two bits. */
-const digits = [0x20, 0x09, 0x0a, 0x0d];
 
 type Properties = Record<string, unknown>;
-/** An `undefined` property: the number of its object in the order of `eachObject`, its position among the keys, and its key. */
-type Hole = readonly [object: number, position: number, key: string];
 
 /**
  * Deletes the `undefined` properties of a plain state, which JSON omits. `apply` can tell such a property from an absent one, so all
  * members must delete it after the same command, even if they have restored a snapshot in between. A snapshot therefore notes when the
- * next sweep is due, and which properties wait for it. The note is whitespace, which every reader of JSON skips. It
- * precedes the JSON, so that a snapshot which is cut off anywhere does not parse.
+ * next sweep is due, and which properties wait for it.
  */
 export class UndefinedProperties {
+  /** The key of the property that was deleted last. */
+  lastDeleted: string | undefined;
   /** The ordinal from which the next sweep is due. It is 0 while the state is small. */
   #due = 0;
 
   /** Called after each command. */
   applied(state: object, ordinal: number): void {
     if (ordinal < this.#due) return;
-    const values = deleteUndefined(state);
+    const values = this.sweep(state);
     // Sweeps fall on multiples of a power of two, so that members get in step after one has restored a snapshot without a note.
     const interval = 2 ** (32 - Math.clz32(values));
     this.#due = values <= smallValues ? 0 : (Math.floor(ordinal / interval) + 1) * interval;
   }
 
-  /** Returns the text that precedes the JSON of a snapshot. */
-  note(state: object): string {
-    if (this.#due === 0) return '';
+  /** Deletes the `undefined` properties now, and returns the number of the state's values. */
+  sweep(state: object): number {
+    return deleteUndefined(state, this);
+  }
+
+  /** Returns what a snapshot must note. */
+  pending(state: object): Pick<Note, 'due' | 'holes'> {
     const holes: Hole[] = [];
     let count = 0;
     eachObject(state, (object) => {
@@ -42,14 +43,11 @@ export class UndefinedProperties {
       }
       count += 1;
     });
-    const bytes = encodeText(JSON.stringify([this.#due, holes]));
-    const digitAt = (i: number): number => digits[((bytes[i >> 2] as number) >> (2 * (i & 3))) & 3] as number;
-    return decodeText(Uint8Array.from({ length: 4 * bytes.length }, (_, i) => digitAt(i))) ?? '';
+    return { due: this.#due, holes };
   }
 
   /** Completes the state that was parsed from the text of a snapshot. */
-  restored(state: object, text: string): void {
-    const [due, holes] = readNote(text.slice(0, text.length - text.trimStart().length));
+  restored(state: object, { due, holes }: Note): void {
     this.#due = due;
     let count = 0;
     let next = 0;
@@ -68,24 +66,13 @@ export class UndefinedProperties {
   }
 }
 
-function readNote(whitespace: string): readonly [due: number, holes: readonly Hole[]] {
-  const bytes = new Uint8Array(whitespace.length >> 2);
-  for (let i = 0; i < 4 * bytes.length; i++)
-    bytes[i >> 2] = (bytes[i >> 2] as number) | (digits.indexOf(whitespace.codePointAt(i) ?? 0) << (2 * (i & 3)));
-  const json = decodeText(bytes) ?? '';
-  // An imported text may begin with ordinary whitespace.
-  return json.startsWith('[') && json.endsWith(']]') ? (JSON.parse(json) as [number, Hole[]]) : [0, []];
-}
-
-/** Deletes the `undefined` properties of a state, and returns the number of its values. */
-export function deleteUndefined(state: object): number {
+function deleteUndefined(state: object, report: Pick<UndefinedProperties, 'lastDeleted'>): number {
   const found = { isFrozen: false };
-  const values = eachObject(
-    state,
-    undefined,
-    (object, key) => (found.isFrozen = !Reflect.deleteProperty(object, key) || found.isFrozen),
-  );
-  // A frozen object keeps its properties, so the parts of the state are replaced with copies, as a restored snapshot has them.
+  const values = eachObject(state, undefined, (object, key) => {
+    report.lastDeleted = key;
+    if (!Reflect.deleteProperty(object, key)) found.isFrozen = true;
+  });
+  // A frozen object keeps its properties, so the parts of the state are replaced with copies.
   if (found.isFrozen && plainProblem(state, 'state') === undefined)
     for (const [key, copy] of Object.entries(JSON.parse(JSON.stringify(state)) as object)) Reflect.set(state, key, copy);
   return values;

@@ -39,6 +39,10 @@ interface ApplyEvents {
   readonly applied: ((ordinal: number) => void) | undefined;
   /** Called for each applied `beginTenure` command, before its proposer gets the reply. */
   tenureBegun(): void;
+  /** Called before the first command that this process applies. */
+  firstCommand(stamp: Stamp): void;
+  /** Called for each entry that activates a version, unless it is the first entry of a new cluster. */
+  activated(index: Index): void;
 }
 
 /**
@@ -50,7 +54,7 @@ export class Apply<M> {
   readonly sessions: SessionTable;
   readonly commandIds: CommandIdTable;
   readonly listeners: Set<EventListener> = new Set();
-  /** True while the state machine's engine has too many changes to take more. */
+  /** True while the state machine's engine has too many changes to take more, and during the snapshot of a stop. */
   isHeld = false;
   /**
    * The next era, while the next entry is its seal. `applied` stays below the seal, so no snapshot or checkpoint of the old era covers the
@@ -73,6 +77,7 @@ export class Apply<M> {
    */
   private stamp: Stamp | undefined;
   private sequence = 0;
+  private activatedAt: Index = 0;
   committed: Index = 0;
   /** The highest index that is committed and durable here, so that it may be applied. */
   open: Index = 0;
@@ -138,6 +143,11 @@ export class Apply<M> {
 
   get unapplied(): number {
     return Math.max(this.committed - this.applied, 0);
+  }
+
+  /** The index of the last entry for which this process has run the state machine's code. */
+  get changedAt(): Index {
+    return Math.max(this.stamp?.index ?? 0, this.activatedAt);
   }
 
   /**
@@ -333,6 +343,7 @@ export class Apply<M> {
       case 'version-activated':
         member.machine.versionActivated(member.versionInForce);
         member.observer?.upgraded();
+        if (this.ordinal > 1) this.events.activated((this.activatedAt = this.applied + 1));
         return member.log('info', `entry ${this.applied + 1} ${this.activation()}`);
       case 'old-version':
         return;
@@ -367,6 +378,7 @@ export class Apply<M> {
   private run(sequence: number): void {
     const { collector, member, interpreter } = this;
     const stamp = interpreter.stampAt(this.applied + 1);
+    if (this.stamp === undefined) this.events.firstCommand(stamp);
     this.stamp = stamp;
     this.sequence = sequence;
     collector.begin(sequence !== 0 || interpreter.storesReply);

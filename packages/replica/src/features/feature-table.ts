@@ -1,4 +1,6 @@
+import type { StateMachine } from '@quorate/interface';
 import { envelopeKinds } from '../apply/envelope.ts';
+import { applicationOf } from '../deploys/application.ts';
 
 /** The replicated state that shows whether a feature is active. */
 export interface FeatureState {
@@ -10,7 +12,7 @@ export interface FeatureState {
 interface Setting {
   readonly keepsHistory: boolean;
   readonly share: object | undefined;
-  readonly options: { readonly allowJoin?: object | undefined };
+  readonly options: { readonly allowJoin?: object | undefined; readonly stateMachine: StateMachine };
 }
 
 interface FeatureRule {
@@ -52,6 +54,7 @@ const table = {
     isActive: (state: FeatureState): boolean => state.protocols.eraNumber > 0,
   },
   clocks: { bit: 9 },
+  upgradeTrials: { bit: 10, isOffered: ({ options }: Setting): boolean => applicationOf(options.stateMachine) !== undefined },
 } as const;
 
 export type Feature = keyof typeof table;

@@ -1,10 +1,14 @@
 import type { Hello, Identity, MemberFeatures, MemberId, MemberInfo } from '@quorate/interface';
+import { commandTypesOf, hasCommandType } from '../deploys/command-types.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { impliedFeatures } from '../older-releases/implied-features.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
 import { allFeatures, type Feature, featureSet, type FeatureState, featureTable, hasFeature } from './feature-table.ts';
 import { announces, featuresIn } from './hello-features.ts';
+
+/** A hello has limited room for the records of all members, so a record leaves out a longer list of command types. */
+const maxRecordedTypesLength = 512;
 
 interface FeatureParts<M> {
   readonly member: Member<M>;
@@ -24,10 +28,13 @@ export type PeerFeatures = Pick<Features<unknown>, 'has'>;
  */
 export class Features<M> {
   readonly own: number;
+  readonly commandTypes: string | undefined;
   private readonly parts: FeatureParts<M>;
   private readonly state: FeatureState;
   /** The features in each peer's latest hello to this process. */
   private readonly announced = new Map<MemberId, number>();
+  /** The command types in each peer's latest hello, if this member's commands have types. */
+  private readonly announcedTypes: Map<MemberId, { readonly commandTypes: string | undefined }> | undefined;
   /** The newest record of each peer, from hellos and from the storage. It is replaced at each change, and stays empty in a node's group. */
   private known: readonly MemberFeatures[] = [];
   private stored: readonly MemberFeatures[] = this.known;
@@ -35,6 +42,8 @@ export class Features<M> {
   constructor(parts: FeatureParts<M>) {
     const { member, apply } = parts;
     this.parts = parts;
+    this.commandTypes = commandTypesOf(member.options.stateMachine);
+    this.announcedTypes = this.commandTypes === undefined ? undefined : new Map();
     this.state = { commandIds: apply.commandIds, protocols: member.protocols };
     this.own = featureSet((feature) => featureTable[feature].isOffered?.(member) ?? true);
   }
@@ -49,19 +58,27 @@ export class Features<M> {
     const { roster, options, share } = this.parts.member;
     const features = featuresIn(hello);
     this.announced.set(hello.member, features);
+    this.announcedTypes?.set(hello.member, { commandTypes: hello.commandTypes });
     if (share !== undefined) return;
     for (const record of hello.features?.known ?? [])
       if (record.member !== options.self && roster.info(record.member) !== undefined) this.learn(record);
-    const { incarnation = 0, features: before } = this.recordOf(hello.member) ?? {};
+    const { incarnation = 0, features: before, commandTypes: typesBefore } = this.recordOf(hello.member) ?? {};
+    const commandTypes = (hello.commandTypes?.length ?? 0) > maxRecordedTypesLength ? undefined : hello.commandTypes;
     // Others may have recorded different features for a run between the recorded one and this one.
-    if (features === before && hello.incarnation <= incarnation + 1) return;
+    if (features === before && commandTypes === typesBefore && hello.incarnation <= incarnation + 1) return;
     // A data directory that was put back has fewer starts than the record, which must be superseded all the same.
-    this.learn({ member: hello.member, incarnation: Math.max(hello.incarnation, incarnation + 1), features });
+    this.learn({
+      member: hello.member,
+      incarnation: Math.max(hello.incarnation, incarnation + 1),
+      features,
+      ...(commandTypes !== undefined && { commandTypes }),
+    });
   }
 
   forgetRemoved(): void {
     const { roster } = this.parts.member;
     for (const id of this.announced.keys()) if (!roster.presences.has(id)) this.announced.delete(id);
+    for (const id of this.announcedTypes?.keys() ?? []) if (!this.announced.has(id)) this.announcedTypes?.delete(id);
     this.known = this.known.filter(({ member: id }) => this.announced.has(id) || roster.info(id) !== undefined);
   }
 
@@ -119,6 +136,16 @@ export class Features<M> {
     const { commandIdObstacle, featureObstacle } = this.parts.member.options;
     if (feature === 'commandIds' && commandIdObstacle !== undefined) return commandIdObstacle();
     return featureObstacle === undefined ? this.obstacle(feature) : featureObstacle(feature);
+  }
+
+  /** Returns the name of a member whose program lacked one of this program's command types when it was last seen. */
+  memberLacking(type: string): string | undefined {
+    const { config } = this.parts.member.roster;
+    for (const { id } of config.next === undefined ? config.members : [...config.members, ...config.next.members]) {
+      const types = (this.announcedTypes?.get(id) ?? this.recordOf(id))?.commandTypes;
+      if (types !== undefined && types !== this.commandTypes && !hasCommandType(types, type)) return memberName(config, id);
+    }
+    return undefined;
   }
 
   /** Returns an active feature that the sender of a hello lacks. */

@@ -39,7 +39,10 @@ import { QuorumGuard } from './quorum-guard.ts';
 export const wireVersion = 1;
 
 interface AdmissionWiring {
-  readonly features: Uses<Features<unknown>, 'own' | 'begin' | 'met' | 'forgetRemoved' | 'takeUnstored' | 'missingIn'>;
+  readonly features: Uses<
+    Features<unknown>,
+    'own' | 'commandTypes' | 'begin' | 'met' | 'forgetRemoved' | 'takeUnstored' | 'missingIn'
+  >;
   linkedPeers(): readonly MemberId[];
 }
 
@@ -135,6 +138,7 @@ export class PeerAdmission<M> {
       ...(this.quorums.own && { quorumSizes: this.quorums.own }),
       ...(this.member.protocols.era && { hasChangedProtocol: true }),
       ...(this.member.history !== undefined && { history: this.member.history }),
+      ...(this.wiring.features.commandTypes !== undefined && { commandTypes: this.wiring.features.commandTypes }),
       presence: this.member.roster.own,
       machine: { ...this.own, version: options.stateMachine.version, versionInForce: this.member.versionInForce },
     };

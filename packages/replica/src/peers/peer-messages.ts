@@ -4,6 +4,7 @@ import type { ForwardedBatches } from '../commands/forwarded-batches.ts';
 import type { Forwarding } from '../commands/forwarding.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Uses } from '../components.ts';
+import type { UpgradeTrials } from '../deploys/upgrade-trials.ts';
 import type { Eras } from '../eras/eras.ts';
 import type { FirstCampaign } from '../leadership/first-campaign.ts';
 import type { Member } from '../member.ts';
@@ -30,6 +31,7 @@ interface MessageParts<M> {
   readonly time: Uses<TimeRecorder<M>, 'tell' | 'request' | 'receive'>;
   readonly versions: Uses<VersionNegotiator<M>, 'linkUp'>;
   readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'take'>;
+  readonly trials: Uses<UpgradeTrials<M>, 'receive' | 'cancel'> | undefined;
   readonly campaign: FirstCampaign<M>;
   readonly eras: Uses<Eras<M>, 'announce' | 'take'> | undefined;
 }
@@ -45,6 +47,7 @@ export class PeerMessages<M> implements LinkListener {
   up(peer: MemberId): void {
     const { versions, eras, membership, pull, campaign } = this.parts;
     versions.linkUp(peer);
+    this.parts.trials?.cancel();
     this.parts.time.tell(peer);
     eras?.announce(peer);
     membership.announceMembers(peer);
@@ -56,6 +59,7 @@ export class PeerMessages<M> implements LinkListener {
   down(peer: MemberId, link: LinkId): void {
     const { member, pull, forwarding, forwarded, proposals, reads } = this.parts;
     this.parts.time.request();
+    this.parts.trials?.cancel();
     pull.linkDown(link);
     forwarding.linkDown(link);
     forwarded.linkDown(link);
@@ -93,6 +97,9 @@ export class PeerMessages<M> implements LinkListener {
         return true;
       case 'clock':
         this.parts.time.receive(message);
+        return true;
+      case 'upgrade-trial':
+        this.parts.trials?.receive(peer, message);
         return true;
       case 'members':
       case 'change-asked':

@@ -20,6 +20,11 @@ export class ReplayBoundary {
     this.startedWallMs = Math.floor(wallMs);
   }
 
+  /** True if the journal held this index at the start. */
+  wasStored(index: Index): boolean {
+    return index <= this.storedTo;
+  }
+
   /** Called when a read index has been applied. */
   pass(): void {
     this.isPassed = true;

@@ -43,8 +43,13 @@ export class SnapshotCalls<M> {
     if (notRunning !== undefined) return done(notRunning, undefined);
     if (this.calls.length >= maxCalls)
       return done(member.error('E_OVERLOADED', 'too many calls wait for a snapshot. Try again later.', 'not-applied'), undefined);
+    return this.add(index, deadlineMs, done);
+  }
+
+  /** Requests a snapshot for the replica itself, which may be starting or stopping. */
+  add(index: Index, deadlineMs: number, done: SnapshotDone): void {
     this.calls.push({ index, deadlineMs, done });
-    return member.request();
+    this.member.request();
   }
 
   /** Answers the calls that the current snapshot covers, and those that have timed out. Called once per turn. */

@@ -104,6 +104,11 @@ export class Snapshots<M> {
     return this.restore?.doneBytes ?? this.taking?.bytes ?? 0;
   }
 
+  /** True if this run of the member applies no further entry. */
+  private get isFinal(): boolean {
+    return this.member.state === 'stopping' && this.apply.isHeld && this.checkpoints === undefined;
+  }
+
   /** Adopts the snapshot that the journal recovered at startup. */
   begin(meta: SnapshotMeta | undefined): void {
     this.current = meta;
@@ -156,8 +161,8 @@ export class Snapshots<M> {
   isDue(): boolean {
     const { member, apply } = this;
     const entries = apply.applied - this.lastIndex;
-    if (this.restoring !== undefined || this.marks.length > 0 || member.state !== 'running') return false;
-    if (apply.midCommand) return false;
+    if (this.restoring !== undefined || this.marks.length > 0 || apply.midCommand) return false;
+    if (member.state !== 'running') return this.isFinal && this.calls.isDue;
     const earlyAtMs = this.guard.earlySnapshotAtMs(entries > 0);
     if (Number.isFinite(earlyAtMs) && member.now() >= earlyAtMs) return true;
     if (this.calls.isDue) return true;
@@ -208,7 +213,7 @@ export class Snapshots<M> {
 
   private take(): void {
     const { member, apply } = this;
-    const next = this.nextMeta('s');
+    const next = this.nextMeta(this.isFinal ? 'sf' : 's');
     if (next === undefined) return;
     const { storage } = member.options;
     this.begun(next.index);
@@ -414,6 +419,11 @@ export class Snapshots<M> {
     for (const id of this.known.keys()) if (!keep.has(id)) this.known.delete(id);
     member.options.storage.snapshots.removeAllBut([...keep]);
   }
+}
+
+/** True if this is the snapshot with which a run of the member has ended. */
+export function isFinalSnapshot(id: string | undefined, member: number, incarnation: number): boolean {
+  return id?.startsWith('sf') === true && id.includes(`-m${member}-i${incarnation}-`);
 }
 
 function wantsSlice({ ready, slices }: Taking): boolean {

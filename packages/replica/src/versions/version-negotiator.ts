@@ -1,6 +1,7 @@
 import { failure } from '@quorate/interface';
 import type { MemberId, RoleChange } from '@quorate/interface';
 import type { Uses } from '../components.ts';
+import type { UpgradeTrials } from '../deploys/upgrade-trials.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import type { Apply } from '../apply/apply.ts';
 import { versionAtCreation } from './disk-version.ts';
@@ -20,6 +21,7 @@ export interface VersionParts<M> {
   readonly links: PeerLinks;
   readonly apply: Uses<Apply<M>, 'isBeforeFirstCommand'>;
   readonly proposals: Uses<Proposals<M>, 'proposeOwn'>;
+  readonly trials: Uses<UpgradeTrials<M>, 'approves' | 'cancel' | 'holdsCommands' | 'hasFailed'> | undefined;
 }
 
 /**
@@ -72,15 +74,16 @@ export class VersionNegotiator<M> {
 
   /** Proposes a version if one is due. Called once per turn, before commands are proposed. */
   proceed(now: number): void {
-    const { member, proposals } = this.parts;
+    const { member, proposals, trials } = this.parts;
     if (now >= this.controlDeadlineMs) {
       this.controlDeadlineMs = Number.POSITIVE_INFINITY;
       this.proposed = undefined;
     }
     const version = this.dueVersion();
     if (version === 'undecided') this.controlDeadlineMs = Math.min(this.controlDeadlineMs, now + member.options.limits.retryMs);
-    if (typeof version !== 'number' || member.role?.settled !== true) return;
+    if (typeof version !== 'number' || member.role?.settled !== true) return trials?.cancel();
     if (this.proposed?.role === member.role && this.proposed.version > member.versionInForce) return;
+    if (trials?.approves(version, now) === false) return;
     this.proposed = { version, role: member.role };
     proposals.proposeOwn(
       envelopeKinds.useVersion,
@@ -89,10 +92,11 @@ export class VersionNegotiator<M> {
     );
   }
 
-  /** True while the leader of a new cluster must hold back commands, because the initial version has to be activated first. */
+  /** True while the leader must hold back commands: for the trial of an upgrade, or until a new cluster has its initial version. */
   holdsCommands(): boolean {
-    const { member, apply } = this.parts;
-    return apply.isBeforeFirstCommand && member.leading && this.dueVersion() !== undefined;
+    const { member, apply, trials } = this.parts;
+    if (trials?.holdsCommands === true) return true;
+    return apply.isBeforeFirstCommand && member.leading && trials?.hasFailed !== true && this.dueVersion() !== undefined;
   }
 
   /**

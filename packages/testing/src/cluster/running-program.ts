@@ -12,7 +12,7 @@ const callbackMethods: ReadonlySet<unknown> = new Set(['submit', 'query', 'captu
 
 /** A member, a node or a client. */
 export interface Program {
-  close(): Promise<void>;
+  close(options?: never): Promise<void>;
 }
 
 interface ProgramHooks {
@@ -63,7 +63,7 @@ export class RunningProgram {
   drive<T extends Program>(program: T): T {
     this.#program = program;
     return forwarded(program, (method, given) =>
-      closes(method) ? this.#close(program) : this.#invoke(method, (program[method] as Method).bind(program), given),
+      closes(method) ? this.#close(program, given[0]) : this.#invoke(method, (program[method] as Method).bind(program), given),
     );
   }
 
@@ -152,10 +152,10 @@ export class RunningProgram {
     for (let next = await this.call(scan.next()); next.done !== true; next = await this.call(scan.next())) yield next.value;
   }
 
-  async #close(program: Program): Promise<void> {
+  async #close(program: Program, options: unknown): Promise<void> {
     if (!this.isUp) return;
     try {
-      await this.call(program.close());
+      await this.call(program.close(options as never));
     } catch (error) {
       // A crash during the shutdown has completed it.
       if (this.isUp) throw error;

@@ -1,0 +1,33 @@
+import { type Application, type ApplicationContext, applicationKey } from '@quorate/replica/internal';
+import type { StateDefinition } from '../state-definition.ts';
+import { CommandChecks } from './command-checks.ts';
+import { StateRules } from './state-rules.ts';
+import { tryUpgrade, type Upgrade } from './try-upgrade.ts';
+
+export interface PlainDeploys {
+  readonly rules: StateRules;
+  readonly checks: CommandChecks;
+  /** The properties by which the replica finds the {@link Application} of the state machine. */
+  readonly hooks: object;
+}
+
+/** Creates the parts of a plain state machine that protect it from changes of the application, and of Quorate. */
+export function plainDeploys<State extends object>(
+  definition: Pick<StateDefinition<State, never, unknown, never>, 'name' | 'apply' | 'upgrade' | 'undefinedInOldEntries'>,
+  current: () => Omit<Upgrade<State>, 'definition' | 'to'>,
+): PlainDeploys {
+  let context: ApplicationContext | undefined;
+  const rules = new StateRules(definition, () => context);
+  const checks = new CommandChecks(definition, () => context);
+  const application: Application = {
+    name: definition.name,
+    commandTypes: checks.types && [...checks.types],
+    needsLog: () => rules.isInDoubt,
+    // A generator looks at the state only at its first step.
+    *tryUpgrade(to) {
+      return yield* tryUpgrade({ definition, to, ...current() });
+    },
+    attach: (given) => void (context = given),
+  };
+  return { rules, checks, hooks: { [applicationKey]: application } };
+}

@@ -1,0 +1,41 @@
+import { decodeText, encodeText } from '@quorate/interface';
+import type { Traits } from './object-traits.ts';
+
+/** An `undefined` property: the number of its object among those that are not arrays, its position among the keys, and its key. */
+export type Hole = readonly [object: number, position: number, key: string];
+
+/**
+ * What a snapshot of a plain state holds besides the JSON. The note is written as whitespace, which every reader of JSON skips. It precedes
+ * the JSON, so that a snapshot which is cut off anywhere does not parse.
+ */
+export interface Note {
+  /** The ordinal from which the next sweep of `undefined` properties is due. */
+  readonly due: number;
+  readonly holes: readonly Hole[];
+  /** The version of the rules that the log has named, or 0. */
+  readonly rules: number;
+  readonly traits: Traits;
+}
+
+/** The whitespace of JSON. Each byte stands for two bits. */
+const digits = [0x20, 0x09, 0x0a, 0x0d];
+
+export function writeNote({ due, holes, rules, traits }: Note): string {
+  if (due + holes.length + rules + traits.length === 0) return '';
+  // Preview 5 reads the first two items, provided that the last item is a list.
+  const bytes = encodeText(JSON.stringify([due, holes, rules, traits]));
+  const digitAt = (i: number): number => digits[((bytes[i >> 2] as number) >> (2 * (i & 3))) & 3] as number;
+  return decodeText(Uint8Array.from({ length: 4 * bytes.length }, (_, i) => digitAt(i))) ?? '';
+}
+
+/** Takes the whole text of a snapshot. */
+export function readNote(text: string): Note {
+  const bytes = new Uint8Array((text.length - text.trimStart().length) >> 2);
+  for (let i = 0; i < 4 * bytes.length; i++)
+    bytes[i >> 2] = (bytes[i >> 2] as number) | (digits.indexOf(text.codePointAt(i) ?? 0) << (2 * (i & 3)));
+  const json = decodeText(bytes) ?? '';
+  // An imported text may begin with ordinary whitespace.
+  const items = json.startsWith('[') && json.endsWith(']]') ? (JSON.parse(json) as [number, Hole[], number?, Traits?]) : [];
+  const [due = 0, holes = [], rules = 0, traits = []] = items;
+  return { due, holes, rules, traits };
+}

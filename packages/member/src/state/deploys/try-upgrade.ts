@@ -1,0 +1,69 @@
+import { plainProblem } from '../plain-data.ts';
+import type { StateDefinition } from '../state-definition.ts';
+
+declare const structuredClone: <T>(value: T) => T;
+
+export interface Upgrade<State extends object> {
+  readonly definition: Pick<StateDefinition<State, never, unknown>, 'upgrade'>;
+  readonly state: State;
+  readonly from: number;
+  readonly to: number;
+  readonly describe: (error: unknown) => string;
+}
+
+/** Upgrades a copy of a state, and returns why that has failed. It yields after each walk of the state, so that heartbeats go out. */
+export function* tryUpgrade<State extends object>(upgrade: Upgrade<State>): Generator<undefined, string | undefined> {
+  const { definition, state, from, to, describe } = upgrade;
+  if (definition.upgrade === undefined) return undefined;
+  const copies = new Map<object, object>();
+  let copy: State;
+  try {
+    copy = copyOf(state, copies);
+  } catch (error) {
+    return `the state cannot be copied: ${describe(error)}`;
+  }
+  for (let version = from + 1; version <= to; version++) {
+    yield;
+    try {
+      const result: unknown = definition.upgrade(copy, version);
+      if (result instanceof Promise) {
+        // The refusal below reports this function. Unhandled, its rejection would end the process.
+        result.catch(() => undefined);
+        return `upgrade(state, ${version}) returned a promise, but must be synchronous.`;
+      }
+      if (isNewState(result, copy, copies))
+        return `upgrade(state, ${version}) returned a new state, but must change the state in place and return nothing.`;
+    } catch (error) {
+      return `upgrade(state, ${version}) threw ${describe(error)}`;
+    }
+  }
+  yield;
+  const problem = plainProblem(copy, 'state');
+  const isNew = problem !== undefined && problem !== plainProblem(state, 'state');
+  return isNew ? `after upgrade, ${problem}, which a snapshot cannot hold.` : undefined;
+}
+
+/** An arrow function returns its last value by accident, such as what it has assigned or removed. That is no new state. */
+function isNewState(result: unknown, state: object, copies: ReadonlyMap<object, object>): boolean {
+  if (typeof result !== 'object' || result === null || Array.isArray(result) !== Array.isArray(state)) return false;
+  const known = new Set([state, ...copies.values()]);
+  // The iteration of a set also visits what is added meanwhile.
+  for (const object of known) {
+    if (object === result) return false;
+    for (const value of Object.values(object) as unknown[]) if (typeof value === 'object' && value !== null) known.add(value);
+  }
+  return true;
+}
+
+/** Unlike `structuredClone`, this keeps what `upgrade` may fail on: a missing prototype, or that an object is frozen. */
+function copyOf<T>(value: T, copies: Map<object, object>): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (copies.has(value)) return copies.get(value) as T;
+  if (value instanceof Date || value instanceof Map || value instanceof Set || ArrayBuffer.isView(value))
+    return structuredClone(value);
+  const copy = (Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value) as object | null)) as T & object;
+  copies.set(value, copy);
+  if (Array.isArray(value)) for (const item of value as unknown[]) (copy as unknown[]).push(copyOf(item, copies));
+  else for (const key in value) (copy as T)[key] = copyOf(value[key], copies);
+  return Object.isFrozen(value) ? Object.freeze(copy) : copy;
+}

@@ -1,0 +1,41 @@
+import { failure } from '@quorate/interface';
+import type { Apply } from '../apply/apply.ts';
+import type { Uses } from '../components.ts';
+import type { Features } from '../features/features.ts';
+import { MemberStop } from '../member-stop.ts';
+import type { Member } from '../member.ts';
+import { commandIdDiskMark } from '../older-releases/implied-features.ts';
+import { applicationOf } from './application.ts';
+import { DeploySnapshots, type DeploySnapshotParts } from './deploy-snapshots.ts';
+import { type TrialParts, UpgradeTrials } from './upgrade-trials.ts';
+
+type DeployParts<M> = DeploySnapshotParts<M> &
+  TrialParts<M> & {
+    readonly member: Member<M>;
+    readonly apply: Uses<Apply<M>, 'commandIds'>;
+    readonly features: Uses<Features<M>, 'memberLacking' | 'entryObstacle'>;
+  };
+
+export interface Deploys<M> {
+  readonly deploySnapshots: DeploySnapshots<M> | undefined;
+  readonly trials: UpgradeTrials<M> | undefined;
+}
+
+/** Connects an application to its member, and creates the components that protect its deploys. Other state machines get none. */
+export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
+  const { member, apply, features } = parts;
+  const application = applicationOf(member.options.stateMachine);
+  application?.attach({
+    now: () => member.now(),
+    warn: (text) => member.log('warn', text),
+    versionError: (text) => new MemberStop(failure('E_VERSION', text, 70)),
+    memberLacking: (type) => features.memberLacking(type),
+    // Commands with ids came with Preview 5.
+    allHavePreview5: () => features.entryObstacle('commandIds') === undefined,
+    mayPredatePreview5: () => !apply.commandIds.isUsed && member.identity?.diskId.includes(commandIdDiskMark) !== true,
+  });
+  return {
+    deploySnapshots: application && new DeploySnapshots<M>(parts, application),
+    trials: application && new UpgradeTrials<M>(parts, application),
+  };
+}
