@@ -15,6 +15,7 @@ import { moveToRocksdb } from '../engine/move-to-rocksdb.ts';
 import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 import { protocols } from '../fixtures/operated-cluster.ts';
 import { upgradeToCommandIds } from './embedded-members.ts';
+import { replayByItsRules } from './plain-rules.ts';
 import { repairUnderOlderLeader } from './repair-under-older-leader.ts';
 import { changeProtocolWithRelease } from './protocol-change-with-release.ts';
 
@@ -46,6 +47,8 @@ export function testUpgradeFrom(release: string): void {
       const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
       await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
     });
+
+    test('a plain state replays by the rules of that release, or offers them', () => replayByItsRules(built.root));
 
     test.runIf(release === lastWithoutCommandIds)(
       'embedded members fence their tasks at once, and take command ids after the upgrade',

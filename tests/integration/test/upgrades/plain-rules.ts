@@ -1,0 +1,48 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { openMember } from '@quorate/server';
+import { expect, onTestFinished } from 'vitest';
+import { freePorts } from '../../../../packages/server/test/fixtures/member.ts';
+
+type Seats = Record<string, string | undefined>;
+const seats = {
+  name: 'seats',
+  initial: {} as Seats,
+  apply: (state: Seats, [verb, seat]: [string, string]) =>
+    void (verb === 'free' ? (state[seat] = undefined) : seat in state && (state[seat] = 'booked')),
+};
+const patient = { timeoutMs: 30_000 };
+
+/** Replays a release's journal whose result depends on the rule for `undefined`, and lets that release open the data again. */
+export async function replayByItsRules(releaseRoot: string): Promise<void> {
+  const old = (await import(pathToFileURL(join(releaseRoot, 'packages/server/dist/index.js')).href)) as {
+    openMember: typeof openMember;
+  };
+  const directory = mkdtempSync(join(tmpdir(), 'plain-rules-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const members = { n1: `tcp://127.0.0.1:${(await freePorts(1))[0]}` };
+  const warnings: string[] = [];
+  const run = async (open: typeof openMember, options: object, seat?: string): Promise<Seats> => {
+    const member = await open({
+      name: 'n1',
+      members,
+      directory,
+      state: { ...seats, ...options },
+      onEvent: (event) =>
+        void (event.type === 'log' && event.text.includes('undefinedInOldEntries') && warnings.push(event.text)),
+    });
+    if (seat !== undefined) for (const verb of ['free', 'book']) await member.execute([verb, seat], patient);
+    return member.read((state) => state, patient).finally(() => member.close());
+  };
+
+  const written = await run(old.openMember, {}, 'a');
+  const hasKept = 'a' in written;
+  expect(await run(openMember, {}, 'b')).toEqual({});
+  expect(warnings.splice(0)).toHaveLength(hasKept ? 1 : 0);
+  if (hasKept) expect(await run(openMember, { undefinedInOldEntries: 'keep' })).toEqual(written);
+  expect(await run(openMember, {}, 'c')).toEqual(written);
+  expect(await run(old.openMember, {})).toEqual(written);
+  expect(warnings).toEqual([]);
+}
