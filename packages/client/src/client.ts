@@ -7,6 +7,7 @@ import {
   checkReadLevel,
 } from '@quorate/interface';
 import type { ReadChoice, ReadLevel } from '@quorate/interface';
+import { checkCommandId } from '@quorate/interface/internal';
 import { NativeClient } from './native-client.ts';
 import type { ClientStatus } from './native-client.ts';
 import type { Done, Operation } from './operation.ts';
@@ -25,6 +26,15 @@ export interface CallOptions {
   readonly signal?: CancelSignal;
   /** The timeout in milliseconds. Default: the client's `timeoutMs`. */
   readonly timeoutMs?: number;
+}
+
+/** Options of a command. */
+export interface ExecuteOptions extends CallOptions {
+  /**
+   * A text of up to 128 bytes. Only the first command with this id is applied, and repetitions get its reply, also those of other clients.
+   * Such a command is not ordered with the client's other pending commands. Older members cause `E_VERSION`. Default: none.
+   */
+  readonly id?: string | undefined;
 }
 
 /** Options of a read. */
@@ -46,7 +56,7 @@ export interface Client {
    * `E_SESSION_EXPIRED` or `E_LINK_LOST` the outcome may be `unknown`, which means that the command may have been applied or
    * still may be.
    */
-  execute(command: Uint8Array, options?: CallOptions): Promise<Uint8Array>;
+  execute(command: Uint8Array, options?: ExecuteOptions): Promise<Uint8Array>;
   /**
    * Reads the state machine, linearizably by default, and retries until the deadline. The outcome of a failed read is always
    * `not-applied`.
@@ -88,11 +98,13 @@ export function createClient(options: ClientOptions): Client {
   const machine = new NativeClient(resolved);
   machine.start();
   const { host } = resolved;
-  const call = (body: Uint8Array, read: ReadOptions | undefined, options: CallOptions): Promise<Uint8Array> => {
+  const call = (body: Uint8Array, read: ReadOptions | undefined, options: ExecuteOptions): Promise<Uint8Array> => {
     checkBytes(body, read === undefined ? 'command' : 'request');
     checkCallOptions(options, Number.MIN_VALUE);
+    const id = read === undefined ? options.id : undefined;
+    checkCommandId(id);
     const timeoutMs = options.timeoutMs ?? resolved.timeoutMs;
-    return settle(machine, { body, read, deadlineMs: host.monotonicMs() + timeoutMs, signal: options.signal });
+    return settle(machine, { body, read, id, deadlineMs: host.monotonicMs() + timeoutMs, signal: options.signal });
   };
   return {
     execute: async (command, options) => call(command, undefined, options ?? {}),
@@ -113,13 +125,14 @@ export function createClient(options: ClientOptions): Client {
 }
 
 interface Call {
+  readonly id: string | undefined;
   readonly body: Uint8Array;
   readonly read: ReadOptions | undefined;
   readonly deadlineMs: number;
   readonly signal: CancelSignal | undefined;
 }
 
-function settle(machine: NativeClient, { body, read, deadlineMs, signal }: Call): Promise<Uint8Array> {
+function settle(machine: NativeClient, { body, read, id, deadlineMs, signal }: Call): Promise<Uint8Array> {
   return new Promise((resolve, reject) => {
     let operation: Operation | undefined;
     const abort = (): void => {
@@ -130,7 +143,7 @@ function settle(machine: NativeClient, { body, read, deadlineMs, signal }: Call)
       if (error !== undefined) reject(error);
       else resolve(result ?? new Uint8Array(0));
     };
-    operation = machine.submit(body, read, { deadlineMs, done });
+    operation = machine.submit(body, read, { deadlineMs, done, id });
     signal?.addEventListener('abort', abort);
     if (signal?.aborted === true) abort();
   });

@@ -50,6 +50,8 @@ export class Connection {
   readonly #lastErrors = new Map<number, string>();
   /** True if the most recently admitted member authenticates its clients. */
   takesLogins = false;
+  /** True if the member accepts commands with ids. */
+  takesIds = false;
   /** The number of dials since the last successful link. */
   attempts = 0;
   /**
@@ -238,6 +240,7 @@ export class Connection {
     }
     this.#clusterId = hello.clusterId;
     this.takesLogins = hello.takesLogins === true;
+    this.takesIds = hello.takesClientIds === true;
     this.#endpoints.met(this.#position, hello.member);
     return { peer: this.#position + 1, kind: 'member', incarnation: hello.incarnation };
   }

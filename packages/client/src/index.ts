@@ -8,7 +8,7 @@
 // For users.
 export { createClient } from './client.ts';
 export { ConsensusError } from '@quorate/interface';
-export type { CallOptions, CancelSignal, Client, ReadOptions } from './client.ts';
+export type { CallOptions, CancelSignal, Client, ExecuteOptions, ReadOptions } from './client.ts';
 export type { ClientStatus } from './native-client.ts';
 export type { Done } from './operation.ts';
 export { defaultClientOptions } from './options.ts';

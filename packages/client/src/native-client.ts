@@ -19,6 +19,7 @@ import { CallbackQueue } from './callback-queue.ts';
 import type { ResolvedClientOptions } from './options.ts';
 import { QueryWindow } from './query-window.ts';
 import { bodiesOf, commandsMessage, queriesMessage } from './requests.ts';
+import { firstIdNumber, IdWindow, takesNoIds } from './id-window.ts';
 
 /** The status of a client. */
 export interface ClientStatus {
@@ -49,6 +50,7 @@ export class NativeClient {
   readonly #callbacks: CallbackQueue;
   readonly #connection: Connection;
   readonly #commands: CommandWindow;
+  readonly #ids: IdWindow;
   readonly #queries: QueryWindow;
   readonly #alarm: Alarm;
   readonly #sendAlarm: Alarm;
@@ -74,6 +76,7 @@ export class NativeClient {
     const limits = { count: options.maxInFlight, bytes: options.maxInFlightBytes };
     const rules = { sessions: options.sessions, deliversOnce: options.transport.delivery === 'fifo' };
     this.#commands = new CommandWindow(rules, limits, this.#callbacks);
+    this.#ids = new IdWindow(rules.deliversOnce, limits, this.#callbacks);
     this.#queries = new QueryWindow(limits, this.#callbacks);
     this.#alarm = new Alarm(options.host, () => this.#wake());
     this.#sendAlarm = new Alarm(options.host, () => this.#scheduleFlush());
@@ -93,7 +96,7 @@ export class NativeClient {
   submit(
     body: Uint8Array,
     read: ReadChoice | undefined,
-    caller: { readonly deadlineMs: number; readonly done: Done },
+    caller: { readonly deadlineMs: number; readonly done: Done; readonly id?: string | undefined },
   ): Operation {
     const operation = createOperation(body, read, caller);
     const refusal = this.#refusal(operation);
@@ -105,8 +108,8 @@ export class NativeClient {
     }
     const isCommand = read === undefined;
     const [window, progress] = isCommand ? [this.#commands, this.#commandProgress] : [this.#queries, this.#queryProgress];
-    if (window.pending === 0) progress.began();
-    window.add(operation);
+    if (window.pending + (isCommand ? this.#ids.pending + this.#ids.inFlight : 0) === 0) progress.began();
+    (operation.id === undefined ? window : this.#ids).add(operation);
     this.#login.retry();
     this.#alarm.by(operation.deadlineMs);
     this.#alarm.by(progress.stalledAtMs);
@@ -127,7 +130,7 @@ export class NativeClient {
       endpoint: this.#connection.endpoint,
       session: this.#session,
       pending: this.#pending(),
-      inFlight: this.#commands.inFlight + this.#queries.inFlight,
+      inFlight: this.#commands.inFlight + this.#ids.inFlight + this.#queries.inFlight,
       sessionsOpened: this.#sessionsOpened,
       linksLost: this.#linksLost,
       malformed: this.#connection.malformed,
@@ -152,7 +155,7 @@ export class NativeClient {
   }
 
   #pending(): number {
-    return this.#commands.pending + this.#queries.pending;
+    return this.#commands.pending + this.#ids.pending + this.#queries.pending;
   }
 
   #refusal({ body }: Operation): Reason | undefined {
@@ -163,7 +166,7 @@ export class NativeClient {
       const text = `the command has ${body.length} bytes, but the limit is ${maxPendingBytes}. Send less, or raise maxPendingBytes.`;
       return reasonOf('E_TOO_LARGE', text);
     }
-    const bytes = this.#commands.pendingBytes + this.#queries.pendingBytes + body.length;
+    const bytes = this.#commands.pendingBytes + this.#ids.pendingBytes + this.#queries.pendingBytes + body.length;
     if (this.#pending() < maxPending && bytes <= maxPendingBytes) return undefined;
     const text = `too many operations are pending: ${this.#pending()} with ${bytes} bytes (the limits are ${maxPending} operations and ${maxPendingBytes} bytes). Send more slowly.`;
     return reasonOf('E_OVERLOADED', text);
@@ -190,6 +193,7 @@ export class NativeClient {
       for (const run of this.#queries.take()) this.#connection.send(queriesMessage(run, time), bodiesOf(run.operations));
     }
     this.#connection.flush();
+    if (this.#ids.pending > 0 && !this.#connection.takesIds) this.#giveUpWhere(({ id }) => id !== undefined, takesNoIds);
   }
 
   #logIn(now: number): void {
@@ -213,11 +217,13 @@ export class NativeClient {
 
   #flushCommands(time: { readonly nowMs: number; readonly minMs: number }): void {
     if (this.#options.sessions) this.#openSession(time.nowMs);
-    if (this.#options.sessions && this.#session === 0) return;
+    if (this.#options.sessions && this.#session === 0 && this.#commands.pending > 0) return;
     for (const run of this.#commands.take()) {
       const session = { id: this.#session, lowestUnanswered: this.#commands.lowestUnanswered };
       this.#connection.send(commandsMessage(run, session, time), bodiesOf(run.operations));
     }
+    if (this.#ids.pending > 0 && this.#connection.takesIds)
+      this.#ids.flush(time, (message, operation) => this.#connection.send(message, bodiesOf([operation])));
   }
 
   #openSession(now: number): void {
@@ -253,6 +259,7 @@ export class NativeClient {
         `the link to the cluster was closed (${reason}). Check whether the command took effect before you send it again.`,
       ),
     );
+    this.#ids.linkLost();
     this.#queries.linkLost();
     this.#callbacks.deliver();
   }
@@ -283,13 +290,14 @@ export class NativeClient {
     const answers = answersOf(message, rest);
     if (answers === undefined) return this.#connection.malformedFrame();
     // Ignore replies from an earlier session, in which the same numbers meant other commands.
-    if (message.of === 'commands' && message.session !== this.#session) return;
+    if (message.of === 'commands' && message.session !== this.#session && message.session !== 0) return;
     const progress = message.of === 'commands' ? this.#commandProgress : this.#queryProgress;
     let refused = false;
     let stopped = false;
     for (const received of answers) {
       const answer = this.#login.review(received);
-      const window = message.of === 'commands' ? this.#commands : this.#queries;
+      const commands = answer.number < firstIdNumber ? this.#commands : this.#ids;
+      const window = message.of === 'commands' ? commands : this.#queries;
       const sentOnce = window.answered(answer);
       const { code } = answer;
       const retryable = code !== undefined && isRetryable(code);
@@ -304,7 +312,7 @@ export class NativeClient {
     }
     if (refused) progress.backoff.refused();
     else progress.backoff.accepted();
-    if (!refused && (message.of === 'commands' || this.#commands.pending === 0)) this.#connection.served();
+    if (!refused && (message.of === 'commands' || this.#commands.pending + this.#ids.pending === 0)) this.#connection.served();
     this.#callbacks.deliver();
     this.#afterResults(message, stopped);
   }
@@ -337,6 +345,7 @@ export class NativeClient {
       if (operation.done !== undefined && operation.deadlineMs < nextMs) nextMs = operation.deadlineMs;
     };
     this.#commands.each(visit);
+    this.#ids.each(visit);
     this.#queries.each(visit);
     this.#watchStall(now);
     this.#alarm.by(nextMs);
@@ -346,7 +355,11 @@ export class NativeClient {
   #watchStall(now: number): void {
     if (this.#pending() === 0) return;
     const stalled = [
-      this.#isStalled(this.#commandProgress, this.#opening !== 0 || this.#awaits(this.#commands, this.#commandProgress), now),
+      this.#isStalled(
+        this.#commandProgress,
+        this.#opening !== 0 || [this.#commands, this.#ids].some((window) => this.#awaits(window, this.#commandProgress)),
+        now,
+      ),
       this.#isStalled(this.#queryProgress, this.#login.isWaiting || this.#awaits(this.#queries, this.#queryProgress), now),
     ];
     if (!stalled.includes(true) || !this.#connection.isUp || !this.#mayLeave()) return;
@@ -355,7 +368,7 @@ export class NativeClient {
   }
 
   /** A member that keeps refusing at once has no operation in flight most of the time, and yet does not serve. */
-  #awaits({ inFlight, pending }: CommandWindow | QueryWindow, { isRefused }: ProgressTracker): boolean {
+  #awaits({ inFlight, pending }: CommandWindow | IdWindow | QueryWindow, { isRefused }: ProgressTracker): boolean {
     return inFlight > 0 || (pending > 0 && isRefused);
   }
 
@@ -364,6 +377,8 @@ export class NativeClient {
    * frame would otherwise never be repeated.
    */
   #sendAgain(): void {
+    this.#ids.linkLost();
+    if (this.#ids.pending > 0) this.#scheduleFlush();
     if (!this.#options.sessions) return;
     this.#commands.linkLost(reasonOf('E_TIMEOUT', 'no answer.'));
     this.#queries.linkLost();
@@ -389,6 +404,7 @@ export class NativeClient {
     // The operations behind a barrier may be sent once it has failed.
     if (this.#queries.barrier !== undefined) this.#scheduleFlush();
     this.#commands.giveUp(due, reason);
+    this.#ids.giveUp(due, reason);
     this.#queries.giveUp(due, reason);
     this.#callbacks.deliver();
   }

@@ -6,6 +6,8 @@ export type Done = (error: ConsensusError | undefined, result: Uint8Array | unde
 /** The state of one command or read, from the call to its result. */
 export interface Operation {
   readonly body: Uint8Array;
+  /** The id that the caller has given a command. */
+  readonly id: string | undefined;
   /** The monotonic time at which the call times out. */
   readonly deadlineMs: number;
   /** The consistency of a read, or undefined for a command. */
@@ -29,10 +31,11 @@ export interface Operation {
 export function createOperation(
   body: Uint8Array,
   read: (ReadChoice & { readonly barrier?: boolean }) | undefined,
-  caller: { readonly deadlineMs: number; readonly done: Done },
+  caller: { readonly deadlineMs: number; readonly done: Done; readonly id?: string | undefined },
 ): Operation {
   return {
     body,
+    id: caller.id,
     deadlineMs: caller.deadlineMs,
     consistency: read && (read.consistency ?? 'linearizable'),
     after: read?.after ?? 0,

@@ -256,3 +256,11 @@ describe('refusals', () => {
     expect(call.result).toBe('#1 a');
   });
 });
+
+test('a command with an id is not sent to a member that would ignore the id', async () => {
+  const { host, cluster, client } = scenario();
+  const call = client.execute(Uint8Array.of(97), { id: 'x' });
+  host.run(50);
+  await expect(call).rejects.toMatchObject({ code: 'E_VERSION', outcome: 'not-applied' });
+  expect(cluster.applied).toEqual([]);
+});

@@ -10,3 +10,4 @@ export { invalidOptions } from './validation/options.ts';
 export { withoutPeers } from './storage/without-peers.ts';
 export { checkBatch, checkChunk, checkChunks, checkSnapshotMeta } from './validation/writes.ts';
 export { firstScrubDelayMs } from './storage/first-scrub.ts';
+export { checkCommandId, isCommandId, maxIdBytes } from './validation/command-id.ts';

@@ -1,7 +1,7 @@
 import { createClient, defaultClientOptions } from '@quorate/client';
-import type { CallOptions, Client, ClientOptions, ReadOptions } from '@quorate/client';
+import type { Client, ClientOptions, ExecuteOptions, ReadOptions } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import { checkCallback, ConsensusError, decodeText } from '@quorate/interface';
+import { ConsensusError, decodeText } from '@quorate/interface';
 import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
 import { ClientChanges } from './changes/client-changes.ts';
 import { watchState } from './changes/watch.ts';
@@ -11,7 +11,11 @@ import type { Execute } from './state/execute.ts';
 import { decodeReply, encodeCommand, wholeState } from './state/plain-machine.ts';
 import type { StateDefinition } from './state/state-definition.ts';
 import { emitWarning } from './errors/emit-warning.ts';
-import { readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
+import { executeOptionNames, readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
+import { TimeSlices } from './changes/waiting.ts';
+import { decodeResult, encodeQuery, rethrowWithAdvice } from './queries/query-messages.ts';
+import type { Queries, QueryCalls } from './queries/query-types.ts';
+import { sharedFetches } from './queries/shared-fetches.ts';
 
 const clientReadOptions = [...readOptionNames, 'barrier'];
 
@@ -21,11 +25,10 @@ const clientReadOptions = [...readOptionNames, 'barrier'];
  */
 export interface StateClient<State, Command, Reply, Event extends object = object>
   extends Pick<Client, 'status' | 'close'>, Closable {
-  /** Replicates a command and resolves with what `apply` returned. */
-  execute: Execute<Command, Reply>;
+  /** Replicates a command and resolves with what `apply` returned. With the option `id`, the command is safe to repeat. */
+  execute: Execute<Command, Reply, ExecuteOptions>;
   /**
-   * Fetches the whole state and resolves with what `look` returns for it. If the state is large, a command that only reads is
-   * cheaper.
+   * Fetches the whole state and resolves with what `look` returns for it. If the state is large, pass a query instead.
    */
   read<Result>(look: (state: State) => Result, options?: ReadOptions): Promise<Result>;
   /**
@@ -65,10 +68,10 @@ export interface ConnectOptions extends Omit<ClientOptions, 'endpoints' | 'codec
  * ```
  */
 export function connect(urls: string | readonly string[], options: ConnectOptions & { readonly bytes: true }): Client & Closable;
-export function connect<State extends object, Command, Reply, Event extends object>(
+export function connect<State extends object, Command, Reply, Event extends object, Q extends Queries<State> = Queries<State>>(
   urls: string | readonly string[],
-  options: ConnectOptions & { readonly state: StateDefinition<State, Command, Reply, Event> },
-): StateClient<State, Command, Reply, Event>;
+  options: ConnectOptions & { readonly state: StateDefinition<State, Command, Reply, Event, Q> },
+): StateClient<State, Command, Reply, Event> & QueryCalls<Q, ReadOptions>;
 export function connect<State = unknown, Command = unknown, Reply = unknown, Event extends object = object>(
   urls: string | readonly string[],
   options: ConnectOptions,
@@ -80,7 +83,7 @@ export function connect(urls: string | readonly string[], given?: ConnectOptions
   const native = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
   const client: Client = {
     ...native,
-    execute: (command, ofCall) => native.execute(command, warnOfUnknown('execute', ofCall)),
+    execute: (command, ofCall) => native.execute(command, warnOfUnknown('execute', ofCall, executeOptionNames)),
     read: (request, ofCall) => native.read(request, warnOfUnknown('read', ofCall, clientReadOptions)),
   };
   return bytes ? closable(client) : stateClientOf(client, options);
@@ -92,19 +95,31 @@ export function splitUrls(urls: string | readonly string[]): readonly string[] {
 }
 
 function stateClientOf(client: Client, { host: clock, stallMs }: ConnectOptions): StateClient<unknown, unknown, unknown> {
-  const changes = new ClientChanges(client, { clock, stallMs: stallMs ?? defaultClientOptions.stallMs, decodeState });
+  let isClosed = false;
+  const read: Client['read'] = (request, options) =>
+    client.read(request, options).catch((error: unknown) => rethrowWithAdvice(error, request));
+  // A member of an older release treats a poll as a read, and answers a local one at once.
+  const poll: Client['read'] = (request, options) => client.read(request, { ...options, consistency: 'local' });
+  const parts = { clock, stallMs: stallMs ?? defaultClientOptions.stallMs, isClosed: () => isClosed, poll };
+  const changes = new ClientChanges({ read }, parts);
+  const fetchState = sharedFetches((options) => read(wholeState, options));
+  const slices = new TimeSlices(clock);
   return closable({
-    execute: async (command: unknown, options?: CallOptions) =>
+    execute: async (command: unknown, options?: ExecuteOptions) =>
       asJson(decodeReply, await client.execute(encodeCommand(command), options)),
     read: async (look, options) => {
-      checkCallback(look, 'look');
-      return look(decodeState(await client.read(wholeState, options)));
+      if (typeof look !== 'function') return decodeResult(await read(encodeQuery(look, 'look'), options)) as never;
+      const text = await fetchState(options);
+      return slices.run(() => look(decodeState(text)));
     },
-    watch: (selector, options) => watchState(selector, options, changes),
+    watch: (selector, options) =>
+      typeof selector === 'function'
+        ? watchState(selector, options, changes.sourceOf(wholeState, decodeState))
+        : (changes.watchQuery(encodeQuery(selector, 'selector'), options) as never),
     events: (options) => changes.events(options),
     status: () => client.status(),
     close: () => {
-      changes.isClosed = true;
+      isClosed = true;
       return client.close();
     },
   } satisfies Omit<StateClient<unknown, unknown, unknown>, keyof Closable>);

@@ -22,3 +22,4 @@ export type { Leadership, LeaderTask } from './leader-task/while-leader.ts';
 export { connect } from './connect.ts';
 export type { ConnectOptions, StateClient } from './connect.ts';
 export type { Closable } from './disposal.ts';
+export type { Queries, QueriesOf, QueryCalls, QueryMethods, WatchOptions } from './queries/query-types.ts';

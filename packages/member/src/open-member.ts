@@ -4,6 +4,7 @@ import { resolveMemberOptions } from './options/member-options.ts';
 import type { MemberOptions, StateMemberOptions } from './options/member-options.ts';
 import { startMember } from './start-member.ts';
 import type { StateMember } from './state/state-member.ts';
+import type { Queries, QueryCalls } from './queries/query-types.ts';
 
 /**
  * Opens a member from the parts that you give it: recovers its storage, applies the committed commands, and connects to the other
@@ -25,9 +26,16 @@ import type { StateMember } from './state/state-member.ts';
  * console.log(await member.execute({ add: 1 }));
  * ```
  */
-export async function openMember<State extends object, Command, Reply, M = never, Event extends object = object>(
-  given: StateMemberOptions<State, Command, Reply, M, Event>,
-): Promise<StateMember<State, Command, Reply, Event>>;
+export async function openMember<
+  State extends object,
+  Command,
+  Reply,
+  M = never,
+  Event extends object = object,
+  Q extends Queries<State> = Queries<State>,
+>(
+  given: StateMemberOptions<State, Command, Reply, M, Event, Q>,
+): Promise<StateMember<State, Command, Reply, Event> & QueryCalls<Q>>;
 /** Opens a member with a state machine, whose commands and replies are bytes. */
 export async function openMember<M = never>(given: MemberOptions<M>): Promise<Member>;
 export async function openMember(given: object): Promise<object> {

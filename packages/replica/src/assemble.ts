@@ -86,7 +86,9 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const catchUp = new CatchUp<M>(base);
   const membership = new Membership<M>({ roster: member.roster, catchUp, isSealing, ...base });
   const { cutLink } = membership.leadership;
-  const clientServer = options.clientTransport && new NativeClientServer<M>(options.clientTransport, base, cutLink);
+  const commands = new CallerCommands(proposals, tenures);
+  const clientServer =
+    options.clientTransport && new NativeClientServer<M>(options.clientTransport, { commands, ...base }, cutLink);
   const [repair, draining, journalWatch] = [new DamageRepair(base), new DrainingLink(base), new JournalWatch(base)];
   const removed = new RemovedMembers<M>({ catchUp, ...base });
   const services = { removed, tenures, versions, comparison, time, catchUp, membership, clientServer, repair, draining, ...base };
@@ -101,7 +103,7 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const eras = member.share === undefined ? new Eras<M>({ driver, startup, ...services }) : undefined;
   const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands() || base.clock.holdsCommands());
   const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
-  const [commands, captures] = [new CallerCommands(proposals, tenures), new StateCapture<M>(services)];
+  const captures = new StateCapture<M>(services);
   const all = { driver, journalWatch, startup, shutdown, eras, forwarded, serve, campaign, commands, captures, ...services };
 
   const nested = [member.share, cutLink, snapshots.calls, snapshots.checkpoints?.exports, snapshots.checkpoints?.scrub];

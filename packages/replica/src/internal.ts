@@ -26,7 +26,6 @@ export { committedUpTo, engineKey, engineStart } from './checkpoints/engine-star
 export type { EngineOwner, StartingHead } from './checkpoints/engine-start.ts';
 export { barrierRequest } from './reads/reads.ts';
 export { envelopeKinds, EnvelopeReader } from './apply/envelope.ts';
-export { checkCommandId, isCommandId } from './commands/caller-commands.ts';
 export { maxPendingLeaderCommands } from './commands/refusals.ts';
 export { commandIdDiskMark } from './older-releases/implied-features.ts';
 export { SnapshotDecoder } from './snapshots/snapshot-format.ts';

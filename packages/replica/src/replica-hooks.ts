@@ -124,9 +124,11 @@ export interface PollHandler {
   /** The query that the `clientGuard` checks in place of a poll. A poll is refused unless the guard returns it unchanged. */
   readonly guardedAs: Uint8Array;
   isPoll(request: Uint8Array): boolean;
+  /** Returns the query that a poll watches, if any. The guard checks it in place of `guardedAs`, and `poll` gets what the guard returns. */
+  queryOf?(request: Uint8Array): Uint8Array | undefined;
   /**
    * Calls `done` exactly once, now or later, with an error or a function that builds the response. That function is not called
    * if the client has left, or has too many unread responses.
    */
-  poll(request: Uint8Array, done: (answer: ConsensusError | (() => Uint8Array)) => void): void;
+  poll(request: Uint8Array, done: (answer: ConsensusError | (() => Uint8Array)) => void, query?: Uint8Array): void;
 }

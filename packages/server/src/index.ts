@@ -18,7 +18,7 @@ export type { MemberContact, PeerStatus, SnapshotInfo } from '@quorate/member';
 export { tuneHeap } from './embed/tune-heap.ts';
 export { connect } from './embed/connect.ts';
 export type { ConnectOptions } from './embed/connect.ts';
-export type { StateClient } from '@quorate/member';
+export type { QueryMethods, StateClient, WatchOptions } from '@quorate/member';
 export { importState, inspectBackup, restoreBackup, verifyBackup } from './backup/embedded-backups.ts';
 export type { RestoredMember, VerifiedBackup } from './backup/embedded-backups.ts';
 export type { BackupInfo } from './backup/backup-format.ts';

@@ -1,5 +1,6 @@
 import type { Leadership, StopSignalOptions } from '@quorate/member';
 import { LeaderTasks } from '@quorate/member/assembly';
+import { TimeSlices } from '@quorate/member/internal';
 import type { CancelSignal, ReplicaHooks } from '@quorate/replica';
 import type { NodeContext } from '../node/node-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
@@ -19,10 +20,14 @@ export class GroupTasks {
   private readonly followers = new Map<string, Set<Follower>>();
   private readonly running = new Set<LeaderTasks>();
   private readonly leaders = new WeakMap<CancelSignal, HostedReplica>();
-  private isClosed = false;
+  /** True once the program has closed the node. */
+  isClosed = false;
+  /** Runs the functions of reads, for all groups of the node. */
+  readonly slices: TimeSlices;
 
   constructor(context: NodeContext) {
     this.context = context;
+    this.slices = new TimeSlices(context.options.host);
     context.replicas.watch((hosted, { type }) => {
       if (type !== 'started') return;
       for (const follower of this.followers.get(hosted.description.name) ?? []) this.attach(follower, hosted);

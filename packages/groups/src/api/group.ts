@@ -1,17 +1,25 @@
-import { argumentError, checkBytes, checkCallback, decodeText, describeValue } from '@quorate/interface';
+import { argumentError, checkBytes, decodeText, describeValue } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
-import type { Execute, LeaderTask, StateDefinition, StopSignalOptions } from '@quorate/member';
+import { checkCommandId, scaledWaitMs } from '@quorate/interface/internal';
+import type {
+  Execute,
+  LeaderTask,
+  QueriesOf,
+  QueryCalls,
+  StateDefinition,
+  StopSignalOptions,
+  WatchOptions,
+} from '@quorate/member';
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
-import { executeOptionNames, withExecute } from '@quorate/member/internal';
+import { decodeResult, encodeQuery, executeOptionNames, rethrowWithAdvice, withExecute } from '@quorate/member/internal';
 import type { AnyLeadership, ResultCopy, Selector, TaskOf } from '@quorate/member/internal';
 import { defaultReplicaLimits, toPromise } from '@quorate/replica';
 import type { CallOptions, Done, ExecuteOptions } from '@quorate/replica';
-import { checkCommandId } from '@quorate/replica/internal';
 import type { MachineFactory } from '../node/runtime-options.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import type { GroupTasks } from './group-tasks.ts';
+import { watchGroup } from './group-watch.ts';
 
 /** The options of a read of a group. */
 export interface GroupReadOptions extends CallOptions {
@@ -53,7 +61,7 @@ export interface StateGroup<State, Command, Reply> extends GroupBase<Execute<Com
   execute: Execute<Command, Reply, ExecuteOptions>;
   /**
    * Calls `look` with a read-only view of the state, and resolves with a copy of its result. A node without a replica fetches the whole
-   * state for this, which may have up to 16 MiB.
+   * state for this, which may have up to 16 MiB; for a query it fetches only the result.
    */
   read<Result>(look: Selector<State, Result>, options?: GroupReadOptions): Promise<ResultCopy<Result>>;
   /** This signature takes generic results, and keeps a test double assignable to a group's `read`. */
@@ -64,7 +72,7 @@ export interface StateGroup<State, Command, Reply> extends GroupBase<Execute<Com
 export type GroupOf<Kind> = Kind extends MachineFactory
   ? Group
   : Kind extends StateDefinition<infer State, infer Command, infer Reply, infer _Event>
-    ? StateGroup<State, Command, Reply>
+    ? StateGroup<State, Command, Reply> & QueryCalls<QueriesOf<Kind>, GroupReadOptions, Consistency>
     : never;
 
 /** Which group a handle calls. */
@@ -110,11 +118,7 @@ export function groupHandle(
     };
     return toPromise(begin, true, options, () => withdraw?.());
   };
-  const read = async (
-    request: Uint8Array,
-    options?: GroupReadOptions,
-    onLocal?: (local: StateMachine) => void,
-  ): Promise<Uint8Array> => {
+  const read: Read = async (request, options, onLocal) => {
     checkBytes(request, 'request');
     checkNames(options, readOptions);
     const consistency = consistencyOf(options);
@@ -137,14 +141,30 @@ export function groupHandle(
     name,
     whileLeader: (task, options) => tasks.run(name, withExecute(task, executePlain), options),
     execute: executePlain,
+    ...plainReads({ context, tasks, name, machine }, (request, options, onLocal) =>
+      read(request, options, onLocal).catch((error: unknown) => rethrowWithAdvice(error, request)),
+    ),
+  } satisfies StateGroup<object, unknown, unknown>;
+}
+
+type Read = (request: Uint8Array, options?: GroupReadOptions, onLocal?: (local: StateMachine) => void) => Promise<Uint8Array>;
+
+function plainReads(
+  { tasks, ...target }: Omit<GroupTarget, 'isPlain'> & { readonly context: NodeContext; readonly tasks: GroupTasks },
+  read: Read,
+): Pick<StateGroup<object, unknown, unknown>, 'read'> & { watch(query: unknown, options?: WatchOptions<Consistency>): unknown } {
+  return {
     async read(look, options) {
-      checkCallback(look, 'look');
+      if (typeof look !== 'function') return decodeResult(await read(encodeQuery(look, 'look'), options)) as never;
       const found: { local?: PlainMachine<object> } = {};
       const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
       // Commands that are applied before `look` runs only make the local state newer.
-      return copyOfAnswer(look(readOnly(found.local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object)))) as never;
+      return tasks.slices.run(
+        () => copyOfAnswer(look(readOnly(found.local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object)))) as never,
+      );
     },
-  } satisfies StateGroup<object, unknown, unknown>;
+    watch: (query, options) => watchGroup({ ...target, read, isClosed: () => tasks.isClosed }, query, options),
+  };
 }
 
 /** Returns the consistency that the options of a read ask for, and throws `E_USAGE` if it is none. */

@@ -1,4 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
+import { holdWatch } from '@quorate/member/internal';
 import type { Done, ExecuteOptions } from '@quorate/replica';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
@@ -43,7 +44,7 @@ export class LocalCalls {
 
   /** For a command with `options`, this returns the function that withdraws it. */
   run(
-    { replica }: HostedReplica,
+    { replica, machine }: HostedReplica,
     operation: Operation,
     bytes: Uint8Array,
     deadlineMs: number,
@@ -52,7 +53,8 @@ export class LocalCalls {
   ): (() => void) | undefined {
     if (options !== undefined) return replica?.hooks?.execute?.(bytes, deadlineMs, options, done);
     if (operation === 'command') replica?.submit(bytes, deadlineMs, done);
-    else replica?.query(bytes, operation, deadlineMs, done);
+    else if (!(replica?.hooks && machine && holdWatch({ hooks: replica.hooks, machine, clock: this.context.host }, bytes, done)))
+      replica?.query(bytes, operation, deadlineMs, done);
     return undefined;
   }
 

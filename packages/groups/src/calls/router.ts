@@ -32,6 +32,8 @@ interface Call {
   isConfirmed: boolean;
   /** True while the call counts against the node's limits here, and not in a replica. */
   isCounted: boolean;
+  /** False for a long poll, which a shutdown does not wait for. */
+  delaysStop: boolean;
 }
 
 /** With the outcome `not-applied`, these errors concern one replica, and another may serve the call. */
@@ -104,6 +106,13 @@ export class Router {
     this.begin(newCall(name, machine, consistency, request, deadlineMs, done, onLocal));
   }
 
+  /** Takes the long poll of a `watch` to a replica that could serve a read of this consistency. */
+  poll(name: string, machine: string, request: Uint8Array, consistency: Consistency, deadlineMs: number, done: Done): void {
+    const call = newCall(name, machine, consistency, request, deadlineMs, done, undefined);
+    call.delaysStop = false;
+    this.begin(call);
+  }
+
   /** Returns a reachable node with a replica of a group, if possible the leader's. */
   nodeFor(group: GroupRecord): NodeId | undefined {
     const { network, self } = this.context;
@@ -138,7 +147,7 @@ export class Router {
   private begin(call: Call): void {
     const refusal = this.refusal(call.bytes.length);
     if (refusal !== undefined) return call.done(refusal, undefined);
-    this.pending += 1;
+    if (call.delaysStop) this.pending += 1;
     return this.attempt(call);
   }
 
@@ -152,7 +161,7 @@ export class Router {
   }
 
   private end(call: Call, error: ConsensusError | undefined, result?: Uint8Array): void {
-    this.pending -= 1;
+    if (call.delaysStop) this.pending -= 1;
     this.quotas.remove(call);
     if (this.pending === 0 && this.stopping !== undefined) this.context.host.endOfTurn(() => this.finishStop());
     call.done(error, result);
@@ -302,6 +311,7 @@ function newCall(
     attempts: 0,
     isConfirmed: false,
     isCounted: false,
+    delaysStop: true,
   };
 }
 

@@ -67,6 +67,8 @@ export interface Hello {
   readonly presence?: Presence;
   /** True if the sender authenticates its native clients and accepts {@link ClientLogin}. */
   readonly takesLogins?: boolean;
+  /** True if the sender understands the `id` of {@link ClientCommands}. Only clients are told. */
+  readonly takesClientIds?: boolean;
   /**
    * Set by a client that asks to be added as the member which `presence`, `protocol` and `machine` describe. `token` is its
    * cluster token. The reply is a configuration that includes it, or a `change-refused` message. With `repair` it asks instead to replace
@@ -247,6 +249,8 @@ export interface ClientLoggedIn {
  */
 export interface ClientCommands {
   readonly kind: 'client-commands';
+  /** The id of the only command, which has no session. It needs `takesClientIds`, because an older member would ignore it. */
+  readonly id?: string;
   readonly session: number;
   readonly first: number;
   /** The client has received the replies to all lower numbers, so the session may discard them. */

@@ -26,8 +26,9 @@ export type Pull<T> = () => Promise<{ readonly value: T } | undefined>;
 export function changeStream<T>(
   options: StopSignalOptions | undefined,
   begin: (stop: AbortSignal) => Pull<T>,
+  known?: readonly string[],
 ): AsyncIterableIterator<T> {
-  const stop = stopperOf(options);
+  const stop = stopperOf(options, known);
   const pull = stop.signal.aborted ? undefined : begin(stop.signal);
   const done = { done: true, value: undefined } as const;
   const step = async (): Promise<IteratorResult<T>> => {
@@ -56,13 +57,13 @@ export function changeStream<T>(
 }
 
 /** Returns a controller that follows the caller's signal, and stops listening to it once it is aborted itself. */
-export function stopperOf(options: StopSignalOptions | undefined): AbortController {
+export function stopperOf(options: StopSignalOptions | undefined, known: readonly string[] = ['signal']): AbortController {
   if (((options as ReadChoice | undefined)?.after ?? undefined) !== undefined)
     throw argumentError(
       'events, watch and whileLeader begin now, and have no option "after". Remove it, and read the state after the call to catch up.',
     );
   checkCallOptions(options, 0);
-  warnOfUnknown('events, watch or whileLeader', options, ['signal']);
+  warnOfUnknown('events, watch or whileLeader', options, known);
   const stop = new AbortController();
   const abort = (): void => stop.abort();
   options?.signal?.addEventListener('abort', abort);

@@ -1,12 +1,16 @@
 import type { Client, ReadOptions } from '@quorate/client';
-import { ConsensusError, crc32 } from '@quorate/interface';
+import { ConsensusError, crc32, decodeText } from '@quorate/interface';
+import type { ReadLevel } from '@quorate/interface';
+import { decodeResult } from '../queries/query-messages.ts';
+import type { WatchOptions } from '../queries/query-types.ts';
 import { wholeState } from '../state/plain-machine.ts';
 import { changeStream, gapError } from './change-stream.ts';
 import type { LoggedEvent, StopSignalOptions } from './change-stream.ts';
 import { decodePollReply, encodePoll } from './poll-messages.ts';
 import type { Poll, PollReply } from './poll-messages.ts';
-import { Condition } from './waiting.ts';
+import { Condition, sleep } from './waiting.ts';
 import type { Clock } from './waiting.ts';
+import { watchState } from './watch.ts';
 import type { NextState, StateSource } from './watch.ts';
 
 /** What `ClientChanges` needs besides the client. */
@@ -14,7 +18,19 @@ interface ClientParts {
   readonly clock: Clock;
   /** The client's option of that name. */
   readonly stallMs: number;
-  readonly decodeState: (bytes: Uint8Array) => object;
+  /** True once the client is closed, which ends the iterations without an error. */
+  readonly isClosed: () => boolean;
+  /** Sends a poll for an iteration that reads at the given consistency. */
+  readonly poll: Client['read'];
+  /** The errors before the deadline after which another attempt may help. Default: none, because a client retries by itself. */
+  readonly transient?: ReadonlySet<string>;
+}
+
+/** What a `watch` reads: the whole state, or a query. */
+interface Subject {
+  readonly request: Uint8Array;
+  readonly decode: (bytes: Uint8Array) => object;
+  readonly consistency: ReadLevel;
 }
 
 interface Fetched {
@@ -32,22 +48,21 @@ interface SharedWait {
 
 /** The timeout of each attempt during an outage. The client retries within it, and the attempts never end. */
 const attemptMs = 30_000;
+const retryMs = 100;
 
 /**
- * Implements `watch` and `events` of a client with long polls. The first request of each fails like any read, which reveals a
+ * Implements `watch` and `events` of a client, and `watch` of a group, with long polls. The first request of each fails like any read, which reveals a
  * wrong address. Later ones outlast any outage.
  */
-export class ClientChanges implements StateSource {
+export class ClientChanges {
   readonly clock: Clock;
-  readonly #client: Client;
+  readonly #client: Pick<Client, 'read'>;
   readonly #parts: ClientParts;
   /** A member answers within half the stall timeout, so that the client can tell an idle member from a hung one. */
   readonly #waitMs: number;
-  readonly #waits = new Map<number, SharedWait>();
-  /** Set when the client is closed, which ends the iterations without an error. */
-  isClosed = false;
+  readonly #waits = new Map<string, SharedWait>();
 
-  constructor(client: Client, parts: ClientParts) {
+  constructor(client: Pick<Client, 'read'>, parts: ClientParts) {
     this.#client = client;
     this.#parts = parts;
     this.clock = parts.clock;
@@ -69,7 +84,7 @@ export class ClientChanges implements StateSource {
           for (;;) {
             const { value } = page.next();
             if (value !== undefined) return { value };
-            const reply = await this.#poll({ for: 'events', after, waitMs }, signal);
+            const reply = await this.#poll({ for: 'events', after, waitMs }, { signal });
             if (reply.isGap === true) throw gapError(after);
             after = reply.index ?? after;
             page = (reply.batches ?? []).flatMap(([index, events]) => events.map((event) => ({ index, event }))).values();
@@ -78,71 +93,83 @@ export class ClientChanges implements StateSource {
     });
   }
 
-  /** Returns the states for one `watch`. Every state comes from a linearizable read, so a failover never leads to an older one. */
-  states(signal: AbortSignal): NextState {
+  /** Implements `watch` for an encoded query. */
+  watchQuery(request: Uint8Array, options: WatchOptions | undefined): AsyncIterableIterator<unknown> {
+    const source = this.sourceOf(request, (bytes) => [decodeResult(bytes)]);
+    return watchState((boxed) => (boxed as unknown[])[0], options, source);
+  }
+
+  sourceOf(request: Uint8Array, decode: Subject['decode']): StateSource {
+    return { clock: this.clock, states: (signal, consistency) => this.#states({ request, decode, consistency }, signal) };
+  }
+
+  /** Returns the states for one `watch`. Every state comes from a read, so a failover leads to no older one than its level allows. */
+  #states(subject: Subject, signal: AbortSignal): NextState {
+    const { request, consistency } = subject;
     let last: Fetched | undefined;
     return () =>
       this.#untilClosed(async () => {
         last =
           last === undefined
-            ? this.#fetched(await this.#client.read(wholeState, { signal }))
-            : await this.#next(last.hash, signal);
+            ? fetched(subject, await this.#client.read(request, { signal, consistency }))
+            : await this.#next(subject, last.hash, signal);
         return last?.state;
       });
   }
 
-  async #next(hash: number, signal: AbortSignal): Promise<Fetched | undefined> {
-    const wait = this.#waits.get(hash) ?? this.#beginWait(hash);
+  async #next(subject: Subject, hash: number, signal: AbortSignal): Promise<Fetched | undefined> {
+    const key = `${subject.consistency} ${hash} ${decodeText(subject.request)}`;
+    const wait = this.#waits.get(key) ?? this.#beginWait(subject, hash, key);
     wait.watchers += 1;
     await wait.settled.wait(signal);
     if (--wait.watchers === 0) {
-      if (this.#waits.get(hash) === wait) this.#waits.delete(hash);
+      if (this.#waits.get(key) === wait) this.#waits.delete(key);
       wait.stop.abort();
     }
     if (wait.outcome !== undefined && 'error' in wait.outcome) throw wait.outcome.error;
     return wait.outcome;
   }
 
-  #beginWait(hash: number): SharedWait {
+  #beginWait(subject: Subject, hash: number, key: string): SharedWait {
+    const { request, consistency } = subject;
+    const waitMs = this.#waitMs;
+    const poll: Poll =
+      request === wholeState ? { for: 'state', hash, waitMs } : { for: 'query', hash, waitMs, query: decodeText(request) ?? '' };
     const wait: SharedWait = { watchers: 0, stop: new AbortController(), settled: new Condition() };
     const { signal } = wait.stop;
     const fetchChange = async (): Promise<Fetched> => {
       try {
         let reply: PollReply = {};
-        while (reply.isChanged !== true) reply = await this.#poll({ for: 'state', hash, waitMs: this.#waitMs }, signal);
+        while (reply.isChanged !== true) reply = await this.#poll(poll, { signal, consistency });
       } finally {
         // No watcher may join a read that has begun, because it may already have seen a newer state.
-        if (this.#waits.get(hash) === wait) this.#waits.delete(hash);
+        if (this.#waits.get(key) === wait) this.#waits.delete(key);
       }
-      return this.#fetched(await this.#read(wholeState, { signal }));
+      return fetched(subject, await this.#retry(this.#client.read, request, { signal, consistency }));
     };
     const settle = (outcome: NonNullable<SharedWait['outcome']>): void => {
       wait.outcome = outcome;
       wait.settled.notify();
     };
-    this.#waits.set(hash, wait);
+    this.#waits.set(key, wait);
     fetchChange().then(settle, (error: unknown) => settle({ error }));
     return wait;
   }
 
-  #fetched(bytes: Uint8Array): Fetched {
-    return { state: this.#parts.decodeState(bytes), hash: crc32(bytes, 0) };
+  async #poll(poll: Poll, options: ReadOptions): Promise<PollReply> {
+    return replyOf(await this.#retry(this.#parts.poll, encodePoll(poll), options));
   }
 
-  async #poll(poll: Poll, signal: AbortSignal): Promise<PollReply> {
-    // A member of an older release treats the poll as a read, and answers a local one at once.
-    return replyOf(await this.#read(encodePoll(poll), { signal, consistency: 'local' }));
-  }
-
-  async #read(request: Uint8Array, options: ReadOptions): Promise<Uint8Array> {
+  async #retry(read: Client['read'], request: Uint8Array, options: ReadOptions): Promise<Uint8Array> {
     const { clock } = this;
     for (;;) {
       const deadlineMs = clock.monotonicMs() + attemptMs;
       try {
-        return await this.#client.read(request, { ...options, timeoutMs: attemptMs });
+        return await read(request, { ...options, timeoutMs: attemptMs });
       } catch (error) {
-        // The client gives up before the deadline only if another attempt cannot help.
-        if (clock.monotonicMs() < deadlineMs) throw error;
+        if (clock.monotonicMs() >= deadlineMs) continue;
+        if (!this.#parts.transient?.has((error as ConsensusError).code)) throw error;
+        await sleep(clock, retryMs);
       }
     }
   }
@@ -151,10 +178,14 @@ export class ClientChanges implements StateSource {
     try {
       return await run();
     } catch (error) {
-      if (this.isClosed) return undefined;
+      if (this.#parts.isClosed()) return undefined;
       throw error;
     }
   }
+}
+
+function fetched({ decode }: Subject, bytes: Uint8Array): Fetched {
+  return { state: decode(bytes), hash: crc32(bytes, 0) };
 }
 
 function replyOf(bytes: Uint8Array): PollReply {

@@ -29,6 +29,8 @@ export class MemberChanges implements ReplicaObserver {
   readonly changed: Condition = new Condition();
   /** Notified when there are new events or a gap, and when the member stops. */
   readonly emitted: Condition = new Condition();
+  /** Notified only when the member stops. */
+  readonly ended: Condition = new Condition();
   /** Rises whenever the state may have changed. */
   revision = 0;
   isStopped = false;
@@ -46,6 +48,10 @@ export class MemberChanges implements ReplicaObserver {
   constructor(parts: ChangesParts) {
     this.#parts = parts;
     parts.hooks.observe(this);
+  }
+
+  get clock(): Clock {
+    return this.#parts.clock;
   }
 
   /** Why the member has failed, if it has. */
@@ -78,6 +84,7 @@ export class MemberChanges implements ReplicaObserver {
     this.#parts.onStopped();
     // A removal was requested, so it ends the iterations as `close` does.
     if (failure?.code !== 'E_REMOVED') this.#failure ??= failure;
+    this.ended.notify();
     this.emitted.notify();
     this.changed.notify();
   }
@@ -142,15 +149,26 @@ export class MemberChanges implements ReplicaObserver {
     });
   }
 
-  /** Returns the source of `watch`. The first state of each is linearizable, so that it never shows replayed history. */
-  sourceOf(state: () => object): StateSource {
-    return { clock: this.#parts.clock, states: (stop) => this.#states(state, stop) };
+  /** Returns the source of `watch`. By default the first state of each is linearizable, so that it never shows replayed history. */
+  sourceOf(state: () => object, localBarrier: () => Promise<unknown>): StateSource {
+    const passLocally = (): Promise<boolean> =>
+      localBarrier().then(
+        () => true,
+        (error: unknown) => {
+          if (this.isStopped && this.#failure === undefined) return false;
+          throw error;
+        },
+      );
+    return {
+      clock: this.clock,
+      states: (stop, level) => this.#states(state, stop, level === 'linearizable' ? () => this.#catchUp(stop) : passLocally),
+    };
   }
 
-  #states(state: () => object, stop: AbortSignal): NextState {
+  #states(state: () => object, stop: AbortSignal, barrier: () => Promise<boolean>): NextState {
     let seen: number | undefined;
     return async () => {
-      if (seen === undefined && !(await this.#catchUp(stop))) return undefined;
+      if (seen === undefined && !(await barrier())) return undefined;
       while (seen === this.revision) if (!(await this.#wait(this.changed, stop))) return undefined;
       seen = this.revision;
       return state();

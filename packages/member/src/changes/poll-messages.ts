@@ -10,6 +10,8 @@ export type Poll = { readonly waitMs: number } & (
   | { readonly for: 'events'; readonly after: Index }
   /** `hash` is the CRC-32 of the state that the client has. */
   | { readonly for: 'state'; readonly hash: number }
+  /** `query` is the JSON of a query, and `hash` the CRC-32 of its last answer. */
+  | { readonly for: 'query'; readonly hash: number; readonly query: string }
 );
 
 /** The reply to a {@link Poll}. It has no fields if nothing has happened. */
@@ -21,21 +23,32 @@ export interface PollReply {
   readonly isChanged?: boolean;
 }
 
+/** A member holds no poll for longer. */
+export const maxWaitMs = 30_000;
+
 const pollPrefix = 'poll ';
+/** Polls for queries have a prefix of their own, because older releases would call them malformed. */
+const queryPrefix = 'watch ';
 const replyPrefix = 'polled ';
 
 export function encodePoll(poll: Poll): Uint8Array {
-  return encodeText(pollPrefix + JSON.stringify(poll));
+  return encodeText((poll.for === 'query' ? queryPrefix : pollPrefix) + JSON.stringify(poll));
 }
 
 export function isPoll(request: Uint8Array): boolean {
-  return request.length <= 256 && decodeText(request)?.startsWith(pollPrefix) === true;
+  return startsWith(request, queryPrefix) || (request.length <= 256 && startsWith(request, pollPrefix));
+}
+
+/** Returns undefined unless the request is a valid poll for a query. */
+export function decodeQueryPoll(request: Uint8Array): Extract<Poll, { for: 'query' }> | undefined {
+  const poll = parse(request, queryPrefix) as Poll | undefined;
+  return poll?.for === 'query' && isCount(poll.waitMs) && isCount(poll.hash) && typeof poll.query === 'string' ? poll : undefined;
 }
 
 /** Returns undefined if the poll is malformed. */
 export function decodePoll(request: Uint8Array): Poll | undefined {
   const poll = parse(request, pollPrefix) as Poll | undefined;
-  if (!isCount(poll?.waitMs)) return undefined;
+  if (!isCount(poll?.waitMs)) return decodeQueryPoll(request);
   const isValid =
     poll.for === 'events' ? isCount(poll.after) : poll.for === 'state' ? isCount(poll.hash) : poll.for === 'position';
   return isValid ? poll : undefined;
@@ -52,13 +65,18 @@ export function decodePollReply(bytes: Uint8Array): PollReply | undefined {
 }
 
 function parse(bytes: Uint8Array, prefix: string): object | undefined {
-  const text = decodeText(bytes);
+  const text = startsWith(bytes, prefix) ? decodeText(bytes) : undefined;
   if (text?.startsWith(`${prefix}{`) !== true) return undefined;
   try {
     return JSON.parse(text.slice(prefix.length)) as object;
   } catch {
     return undefined;
   }
+}
+
+function startsWith(bytes: Uint8Array, prefix: string): boolean {
+  for (let i = 0; i < prefix.length; i++) if (bytes[i] !== prefix.codePointAt(i)) return false;
+  return true;
 }
 
 function isCount(value: unknown): value is number {

@@ -1,13 +1,13 @@
-import { ConsensusError } from '@quorate/interface';
+import { ConsensusError, decodeText, encodeText } from '@quorate/interface';
 import type { Index } from '@quorate/interface';
 import type { PollHandler, Replica, ReplicaHooks } from '@quorate/replica';
 import { wholeState } from '../state/plain-machine.ts';
 import type { PlainEvent, PlainMachine } from '../state/plain-machine.ts';
 import type { MemberChanges } from './member-changes.ts';
-import { decodePoll, encodePollReply, isPoll } from './poll-messages.ts';
+import { decodePoll, decodeQueryPoll, encodePollReply, isPoll, maxWaitMs } from './poll-messages.ts';
 import type { Poll, PollReply } from './poll-messages.ts';
-import { Throttle } from './waiting.ts';
 import type { Clock } from './waiting.ts';
+import { WatchedAnswers } from './watched-answers.ts';
 
 /** The parts of the member that a `PollServer` uses. */
 interface PollParts {
@@ -18,9 +18,9 @@ interface PollParts {
   readonly clock: Clock;
 }
 
+type EventPoll = Extract<Poll, { for: 'position' | 'events' }>;
 type Answer = Parameters<Parameters<PollHandler['poll']>[1]>[0];
 
-const maxWaitMs = 30_000;
 /** A reply takes no further commands' events once it has this size. */
 const pageBytes = 512 * 1024;
 const nothing = new Uint8Array(0);
@@ -28,27 +28,38 @@ const malformed = new ConsensusError('E_USAGE', 'the poll is malformed.', 'not-a
 const stopped = new ConsensusError('E_STOPPED', 'this member is stopping. Ask another member.', 'not-applied');
 const noLeader = new ConsensusError('E_NO_LEADER', 'this member has no leader. Ask another member.', 'not-applied');
 
-/** Serves `watch` and `events` of clients. A client that may read the whole state may use both. */
+/** Serves `watch` and `events` of clients. A client that may read the whole state may use both, and any client may watch a query that it may read. */
 export class PollServer implements PollHandler {
   readonly guardedAs: Uint8Array = wholeState;
   readonly isPoll: PollHandler['isPoll'] = isPoll;
   readonly #parts: PollParts;
-  readonly #throttle: Throttle;
-  /** The hash of the state at a revision, which all clients share. It is undefined if the state is not plain data. */
-  #hashed: { readonly revision: number; readonly hash: number | undefined } = { revision: -1, hash: undefined };
+  /** The watchers of the whole state are kept apart, so that their long pauses do not delay those of queries. */
+  readonly #watched: Readonly<Record<'state' | 'query', WatchedAnswers>>;
 
   constructor(parts: PollParts) {
     this.#parts = parts;
-    this.#throttle = new Throttle(parts.clock);
+    this.#watched = { state: new WatchedAnswers(parts), query: new WatchedAnswers(parts) };
   }
 
-  poll(request: Uint8Array, done: (answer: Answer) => void): void {
+  queryOf(request: Uint8Array): Uint8Array | undefined {
+    const poll = decodeQueryPoll(request);
+    return poll && encodeText(poll.query);
+  }
+
+  poll(request: Uint8Array, done: (answer: Answer) => void, query: Uint8Array = wholeState): void {
     const poll = decodePoll(request);
     if (poll === undefined) done(malformed);
+    else if (poll.for === 'state' || poll.for === 'query') void this.#watch(poll, query, done);
     else void this.#hold(poll, done);
   }
 
-  async #hold(poll: Poll, done: (answer: Answer) => void): Promise<void> {
+  async #watch(poll: Exclude<Poll, EventPoll>, query: Uint8Array, done: (answer: Answer) => void): Promise<void> {
+    const deadlineMs = this.#parts.clock.monotonicMs() + Math.min(poll.waitMs, maxWaitMs);
+    const isChanged = await this.#watched[poll.for].differs(decodeText(query) ?? '', poll.hash, deadlineMs);
+    done(isChanged ? reply({ isChanged }) : (this.#refusal() ?? reply({})));
+  }
+
+  async #hold(poll: EventPoll, done: (answer: Answer) => void): Promise<void> {
     const { clock } = this.#parts;
     const deadlineMs = clock.monotonicMs() + Math.min(poll.waitMs, maxWaitMs);
     const due = new AbortController();
@@ -58,10 +69,8 @@ export class PollServer implements PollHandler {
     done(answer);
   }
 
-  async #answer(poll: Poll, deadlineMs: number, due: AbortSignal): Promise<Answer> {
+  async #answer(poll: EventPoll, deadlineMs: number, due: AbortSignal): Promise<Answer> {
     const { hooks, changes } = this.#parts;
-    if (poll.for === 'state')
-      return (await this.#differs(poll.hash, due)) ? reply({ isChanged: true }) : (this.#refusal() ?? reply({}));
     if (poll.for === 'position' || poll.after > hooks.progress().index) {
       const error = await this.#catchUp(deadlineMs);
       if (error !== undefined) return error;
@@ -86,31 +95,6 @@ export class PollServer implements PollHandler {
 
   #catchUp(deadlineMs: number): Promise<ConsensusError | undefined> {
     return new Promise((resolve) => this.#parts.replica.query(nothing, 'linearizable', deadlineMs, resolve));
-  }
-
-  /** Waits until the state's hash differs from the client's. Commands that change nothing therefore cause no transfer. */
-  async #differs(hash: number, due: AbortSignal): Promise<boolean> {
-    const { changes } = this.#parts;
-    while (!due.aborted && !changes.isStopped) {
-      if (this.#hashed.revision !== changes.revision) await this.#throttle.ready(due);
-      if (due.aborted) break;
-      if (this.#currentHash() !== hash) return true;
-      await changes.changed.wait(due);
-    }
-    return false;
-  }
-
-  #currentHash(): number | undefined {
-    const { changes, machine } = this.#parts;
-    const { revision } = changes;
-    if (this.#hashed.revision === revision) return this.#hashed.hash;
-    try {
-      this.#hashed = { revision, hash: this.#throttle.run(() => machine.stateHash?.()) };
-    } catch {
-      // The client then reads the state, and gets the error from that read.
-      this.#hashed = { revision, hash: undefined };
-    }
-    return this.#hashed.hash;
   }
 
   #page(after: Index): Uint8Array {

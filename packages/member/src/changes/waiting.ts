@@ -38,7 +38,7 @@ export class Throttle {
     this.#clock = clock;
   }
 
-  /** Waits until the work may run again. A wait below the timers' resolution of a millisecond is skipped. */
+  /** Waits until the work may run again. A wait below the timers' resolution of a millisecond is added to the next. */
   async ready(stop: AbortSignal): Promise<void> {
     if (this.#notBeforeMs - this.#clock.monotonicMs() < 1) return;
     const due = new Condition();
@@ -51,7 +51,45 @@ export class Throttle {
     const startMs = this.#clock.monotonicMs();
     const result = work();
     const endMs = this.#clock.monotonicMs();
-    this.#notBeforeMs = endMs + idleFactor * (endMs - startMs);
+    this.#notBeforeMs = Math.max(this.#notBeforeMs, startMs) + (1 + idleFactor) * (endMs - startMs);
     return result;
   }
+}
+
+/** Functions that read the state run for about this long before the event loop gets a turn. */
+const sliceMs = 10;
+
+/** Runs functions in the order of their calls, and yields between them, so that many slow ones cannot block the process together. */
+export class TimeSlices {
+  readonly #clock: Clock;
+  #last: Promise<unknown> = Promise.resolve();
+  #spentMs = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  run<T>(work: () => T): Promise<T> {
+    // The result is boxed, so that a function which returns a promise does not hold up the next one.
+    const step = async (): Promise<readonly [T]> => {
+      if (this.#spentMs >= sliceMs) {
+        await sleep(this.#clock, 1);
+        this.#spentMs = 0;
+      }
+      const startMs = this.#clock.monotonicMs();
+      try {
+        return [work()];
+      } finally {
+        this.#spentMs += this.#clock.monotonicMs() - startMs;
+      }
+    };
+    const boxed = this.#last.then(step);
+    // The caller gets the result or the error, and the queue must not keep either alive.
+    this.#last = Promise.allSettled([boxed]).then(() => undefined);
+    return boxed.then(([result]) => result);
+  }
+}
+
+export function sleep(clock: Clock, ms: number): Promise<void> {
+  return new Promise((resolve) => void clock.at(clock.monotonicMs() + ms, resolve));
 }

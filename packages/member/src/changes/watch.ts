@@ -1,8 +1,10 @@
-import { checkCallback } from '@quorate/interface';
+import { checkReadLevel } from '@quorate/interface';
+import type { ReadLevel } from '@quorate/interface';
+import type { WatchOptions } from '../queries/query-types.ts';
 import { answerText } from '../state/plain-machine.ts';
 import { readOnly } from '../state/read-only.ts';
 import { changeStream } from './change-stream.ts';
-import type { StopSignalOptions } from './change-stream.ts';
+import type { Pull } from './change-stream.ts';
 import { Throttle } from './waiting.ts';
 import type { Clock } from './waiting.ts';
 
@@ -14,18 +16,19 @@ export type NextState = () => Promise<object | undefined>;
 /** Where `watch` gets its states from. */
 export interface StateSource {
   readonly clock: Clock;
-  states(stop: AbortSignal): NextState;
+  states(stop: AbortSignal, level: ReadLevel): NextState;
 }
 
 /** Implements `watch` for members and clients. The selector runs only while the consumer waits for a value. */
 export function watchState<Value>(
   selector: (state: object) => Value,
-  options: StopSignalOptions | undefined,
+  options: WatchOptions | undefined,
   source: StateSource,
 ): AsyncIterableIterator<Value> {
-  checkCallback(selector, 'selector');
-  return changeStream(options, (stop) => {
-    const next = source.states(stop);
+  const level = options?.consistency ?? 'linearizable';
+  checkReadLevel(level);
+  const begin = (stop: AbortSignal): Pull<Value> => {
+    const next = source.states(stop, level);
     const throttle = new Throttle(source.clock);
     let last: { readonly text: string | undefined } | undefined;
     return async () => {
@@ -39,5 +42,6 @@ export function watchState<Value>(
         return { value: (text === undefined ? undefined : JSON.parse(text)) as Value };
       }
     };
-  });
+  };
+  return changeStream(options, begin, ['signal', 'consistency']);
 }

@@ -19,6 +19,8 @@ import type { SelfRepairOptions } from '../repair/repair-options.ts';
 import { plainProblem } from '../state/plain-data.ts';
 import type { StateDefinition } from '../state/state-definition.ts';
 import { reportIgnoredOptions } from './ignored-options.ts';
+import { queryProblems } from '../queries/plain-reads.ts';
+import type { Queries } from '../queries/query-types.ts';
 
 /** The options of {@link openMember}.  */
 export interface MemberOptions<M> {
@@ -139,11 +141,15 @@ export interface MemberOptions<M> {
 }
 
 /** The options of {@link openMember} for a member whose state is plain data (`state`) instead of a state machine. */
-export interface StateMemberOptions<State extends object, Command, Reply, M = never, Event extends object = object> extends Omit<
-  MemberOptions<M>,
-  'stateMachine'
-> {
-  readonly state: StateDefinition<State, Command, Reply, Event>;
+export interface StateMemberOptions<
+  State extends object,
+  Command,
+  Reply,
+  M = never,
+  Event extends object = object,
+  Q = Queries<State>,
+> extends Omit<MemberOptions<M>, 'stateMachine'> {
+  readonly state: StateDefinition<State, Command, Reply, Event, Q>;
   readonly stateMachine?: undefined;
 }
 
@@ -258,11 +264,19 @@ const rules = {
 } satisfies OptionRules<Omit<ResolvedMemberOptions<never>, 'stateMachine'>>['rules'];
 
 const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
-  defaults: { version: 1, upgrade: undefined, prepare: undefined, trial: undefined, undefinedInOldEntries: undefined },
+  defaults: {
+    version: 1,
+    upgrade: undefined,
+    prepare: undefined,
+    queries: undefined,
+    trial: undefined,
+    undefinedInOldEntries: undefined,
+  },
   rules: {
     name: { words: 'a name', accepts: (value) => typeof value === 'string' && value !== '' },
     initial: { words: 'an object or a list, such as { total: 0 }', accepts: (value) => typeof value === 'object' },
     apply: { type: 'function' },
+    queries: { words: 'an object of functions', accepts: isObject },
     version: { wholeFrom: 1 },
     upgrade: { type: 'function' },
     prepare: { type: 'function' },
@@ -275,7 +289,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     for (const name of ['apply', 'upgrade', 'prepare'] as const)
       if (/Async|Generator/u.test(Object.prototype.toString.call(state[name])))
         problems.push(`state.${name} must be a synchronous function, but is async`);
-    return problems;
+    return [...problems, ...queryProblems(state.queries).map((text) => `state.${text}`)];
   },
 };
 

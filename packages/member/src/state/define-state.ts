@@ -2,6 +2,8 @@ import { argumentError } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import { typeOf, unknownType, withCommandTypes } from './deploys/command-checks.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
+import { queryProblems } from '../queries/plain-reads.ts';
+import type { Queries } from '../queries/query-types.ts';
 
 /** The functions that apply commands, by the commands' `type`. The rules for `StateDefinition.apply` hold for each. */
 export type Handlers<State> = Readonly<Record<string, (state: State, command: never, stamp: Stamp, out: Output) => unknown>>;
@@ -30,11 +32,13 @@ export type EventOf<H extends Readonly<Record<string, Handler>>> = {
 }[keyof H];
 
 /** The argument of {@link defineState}: a `StateDefinition` with one function for each type of command instead of `apply`. */
-export interface CommandsDefinition<State extends object, H extends Handlers<State>> extends Omit<
+export interface CommandsDefinition<State extends object, H extends Handlers<State>, Q = Queries<State>> extends Omit<
   StateDefinition<State, NoInfer<CommandOf<H>>, unknown>,
-  'apply'
+  'apply' | 'queries'
 > {
   readonly commands: H;
+  /** See `StateDefinition.queries`. */
+  readonly queries?: Q;
 }
 
 /**
@@ -51,13 +55,15 @@ export interface CommandsDefinition<State extends object, H extends Handlers<Sta
  *     push: (state, { item }: { item: string }) => state.items.push(item),
  *     pop: (state) => state.items.pop(),
  *   },
+ *   queries: { at: (state, { i }: { i: number }) => state.items[i] },
  * });
  * const size = await member.execute({ type: 'push', item: 'a' }); // a number
+ * const first = await member.read({ type: 'at', i: 0 });
  * ```
  */
-export function defineState<State extends object, H extends Handlers<State>>(
-  definition: CommandsDefinition<State, H>,
-): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>> {
+export function defineState<State extends object, H extends Handlers<State>, Q extends Queries<State> = Queries<State>>(
+  definition: CommandsDefinition<State, H, Q>,
+): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q> {
   const handlers = handlersOf<State>(definition);
   const handlerOf = (command: unknown): Handlers<State>[string] => {
     const type = typeOf(command);
@@ -65,6 +71,8 @@ export function defineState<State extends object, H extends Handlers<State>>(
     if (handler !== undefined) return handler;
     throw unknownType(type, handlers.keys());
   };
+  const [problem] = queryProblems(definition.queries);
+  if (problem !== undefined) throw argumentError(`defineState: ${problem}.`);
   const { commands: _commands, ...others } = definition;
   return {
     ...others,

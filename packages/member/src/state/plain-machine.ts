@@ -7,10 +7,14 @@ import type { PlainKind } from './plain-data.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 import { plainGuards } from './memory/plain-guards.ts';
 import { isStackOverflow } from './memory/stack-trial.ts';
+import { PlainReads, readKind } from '../queries/plain-reads.ts';
+import { EarlyChecks } from './early-checks.ts';
 
 /** The state machine for a {@link StateDefinition}. `state()` returns the live state, which callers must not change. */
 export interface PlainMachine<State> extends StateMachine {
   state(): State;
+  /** Tells the replica which reads may take long, so that it paces them. */
+  readonly readKind?: (request: Uint8Array) => 'query' | 'state' | undefined;
   /**
    * Takes over the name of existing data, if only the key order of its initial state differs. Returns false if the data belongs to
    * another state. Call it before the state machine is used.
@@ -23,7 +27,7 @@ export interface PlainEvent {
   readonly json: string;
 }
 
-/** The read request that fetches the whole state. Any other request gets an empty reply, and serves only as a read barrier. */
+/** The read request that fetches the whole state. */
 export const wholeState: Uint8Array = encodeText('state');
 
 /** Creates a state machine that keeps its state as an object, and writes it as JSON for snapshots. */
@@ -33,7 +37,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   const initial = JSON.stringify(definition.initial);
   let state = JSON.parse(initial) as State;
   let stateVersion = 1;
-  let commands = 0;
+  const early = new EarlyChecks();
   let sink: ApplySink | undefined;
   let name = machineNameOf(definition.name, initial);
   const output = outputTo(() => sink);
@@ -41,9 +45,11 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   const { rules, checks, hooks } = plainDeploys(definition, () => ({ state, from: stateVersion, describe: textOf }));
 
   const text = (): Uint8Array => encodeText(stateJson(state));
+  const reads = new PlainReads<State>(definition.queries, { current: () => [state, stateVersion], text, describe: textOf });
 
   const upgrade = (version: number): void => {
     if (stateVersion >= version) return;
+    reads.changed();
     while (definition.upgrade !== undefined && stateVersion < version) definition.upgrade(state, ++stateVersion);
     stateVersion = version;
     rules.afterUpgrade(state);
@@ -67,7 +73,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
       upgrade(stamp.version ?? 1);
       rules.beforeCommand(command, stamp);
       const typed = checks.typed(command, stamp);
-      commands += 1;
+      reads.changed();
       sink = out;
       let answer: Answer;
       try {
@@ -80,7 +86,8 @@ export function plainMachine<State extends object, Command, Reply, Event extends
         // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
         // a different moment on each member.
         if (isPromise(reply)) return reply as void;
-        answer = out.awaited ? answerOf(reply, state, commands) : {};
+        const checked = early.isDue(state) ? state : undefined;
+        answer = out.awaited ? answerOf(reply, checked) : {};
       } catch (error) {
         if (isStackOverflow(error)) throw error;
         answer = { error: checks.threw(textOf(error), stamp) };
@@ -89,8 +96,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
       rules.afterCommand(state, stamp);
       if (out.awaited) out.reply(encodeAnswer(answer));
     },
-    query: (request) => (isWholeState(request) ? text() : new Uint8Array(0)),
-    read: (request) => (isWholeState(request) ? chunkReader(text()) : new Uint8Array(0)),
+    ...reading(reads),
     stateHash: () => crc32(text(), 0),
     snapshot: () => ({ ...chunkReader(encodeText(rules.noted(state, stateJson(state)))), version: stateVersion }),
     restore(version = 1) {
@@ -99,12 +105,22 @@ export function plainMachine<State extends object, Command, Reply, Event extends
         write: (chunk) => void chunks.push(new Uint8Array(chunk)),
         finish: () => {
           const json = decodeText(joined(chunks)) ?? '';
+          reads.changed();
+          early.restored(json.length);
           state = JSON.parse(json) as State;
           rules.restored(state, json);
           stateVersion = version;
         },
       };
     },
+  };
+}
+
+function reading<State extends object>(reads: PlainReads<State>): Pick<PlainMachine<State>, 'query' | 'read' | 'readKind'> {
+  return {
+    readKind,
+    query: (request) => reads.answer(request),
+    read: (request) => (readKind(request) === 'state' ? chunkReader(reads.answer(request)) : reads.answer(request)),
   };
 }
 
@@ -125,13 +141,11 @@ function stateJson(state: object): string {
   return JSON.stringify(state);
 }
 
-/** Wraps the reply to the command number `count`, or returns an error if the reply or the state is not plain data. */
-function answerOf(reply: unknown, state: object, count: number): Answer {
+/** Wraps the reply to a command, or returns an error if the reply or the given state is not plain data. */
+function answerOf(reply: unknown, state: object | undefined): Answer {
   const problem = plainProblem(reply, 'answer');
   if (problem !== undefined) return { error: `The command took effect, but its ${problem}. ${advice('answer')}` };
-  // The state is checked after commands 1, 2, 4, 8 and so on. A state that cannot be serialised usually shows that early, while
-  // it is small and cheap to check.
-  const unfit = isPowerOfTwo(count) ? plainProblem(state, 'state') : undefined;
+  const unfit = state && plainProblem(state, 'state');
   return unfit === undefined ? { reply } : { error: `After this command ${unfit}. ${advice('state')}` };
 }
 
@@ -231,14 +245,6 @@ function joined(chunks: readonly Uint8Array[]): Uint8Array {
     offset += chunk.length;
   }
   return bytes;
-}
-
-function isWholeState(request: Uint8Array): boolean {
-  return decodeText(request) === 'state';
-}
-
-function isPowerOfTwo(count: number): boolean {
-  return (count & (count - 1)) === 0;
 }
 
 function isPromise(value: unknown): boolean {

@@ -45,6 +45,6 @@ function open(value: object): object {
 function refuse(_target: object, key?: unknown): never {
   const what = typeof key === 'string' ? ` (${key})` : '';
   throw argumentError(
-    `the function passed to read() or watch() must not modify the state${what}: only commands may, so that all members stay identical. Modify a copy instead.`,
+    `a query or the function passed to read() or watch() must not modify the state${what}: only commands may, so that all members stay identical. Modify a copy instead.`,
   );
 }

@@ -1,10 +1,11 @@
 import type { Stamp } from '@quorate/interface';
+import type { Queries } from '../queries/query-types.ts';
 
 /**
  * Defines a replicated state of plain data: objects, arrays, strings, numbers, booleans and null. The definition must be the same
  * on all members.
  */
-export interface StateDefinition<State extends object, Command, Reply, Event extends object = object> {
+export interface StateDefinition<State extends object, Command, Reply, Event extends object = object, Q = Queries<State>> {
   readonly name: string;
   /**
    * The state before the first command. Like `name`, it identifies the data: a directory or peer with a different initial state
@@ -17,6 +18,11 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    * draft of the state for `trial`, or if the state is full, so `apply` must change nothing else.
    */
   apply(state: State, command: Command, stamp: Stamp, out: Output<Event>): Reply;
+  /**
+   * The functions that `read({ type })` and `watch({ type })` run at a member. Each gets the read-only state, the query, and the `version`
+   * that the state has, and returns a JSON value synchronously. Default: none.
+   */
+  readonly queries?: Q;
   /**
    * Validates a command on the leader, and returns the command to replicate instead. It must be pure. If it throws, nothing is
    * replicated, and the caller's error has the outcome `not-applied`.

@@ -1,4 +1,4 @@
-import { checkCallback, checkCallOptions } from '@quorate/interface';
+import { checkCallOptions } from '@quorate/interface';
 import type { ReadReport, Stamp } from '@quorate/interface';
 import type { ExecuteOptions, MemberCalls, ReadOptions } from '@quorate/replica';
 import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
@@ -16,6 +16,9 @@ import type { PlainMachine } from './plain-machine.ts';
 import { readOnly } from './read-only.ts';
 import type { ResultCopy, Selector } from './read-types.ts';
 import type { StateDefinition } from './state-definition.ts';
+import { TimeSlices } from '../changes/waiting.ts';
+import { decodeResult, encodeQuery } from '../queries/query-messages.ts';
+import type { QueriesOf, QueryCalls } from '../queries/query-types.ts';
 
 /** A running member with a plain-data state. Commands, replies and results of reads must be representable as JSON. */
 export interface StateMember<State, Command, Reply, Event extends object = object>
@@ -56,7 +59,7 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
 /** The type of the member of a state, as in `MemberOf<typeof counter>`. */
 export type MemberOf<Definition> =
   Definition extends StateDefinition<infer State, infer Command, infer Reply, infer Event>
-    ? StateMember<State, Command, Reply, Event>
+    ? StateMember<State, Command, Reply, Event> & QueryCalls<QueriesOf<Definition>>
     : never;
 
 const nothing = new Uint8Array(0);
@@ -70,6 +73,11 @@ export function stateMemberOf(
   const { listMembers, reconfigure, addMember, removeMember, promoteMember, updateMember } = member;
   const execute = async (command: unknown, options?: ExecuteOptions): Promise<unknown> =>
     decodeReply(await member.execute(encodeCommand(command), options));
+  const slices = new TimeSlices(changes.clock);
+  const source = changes.sourceOf(
+    () => machine.state(),
+    () => member.read(nothing, { consistency: 'local' }),
+  );
   return closable({
     listMembers,
     reconfigure,
@@ -79,21 +87,22 @@ export function stateMemberOf(
     updateMember,
     execute,
     read: async (look, options) => {
-      checkCallback(look, 'look');
+      if (typeof look !== 'function') return decodeResult(await member.read(encodeQuery(look, 'look'), options)) as never;
       checkCallOptions(options, 0);
       // An empty read acts as a barrier: once it completes, the local state is new enough. Commands that are applied before
       // `look` runs only make it newer.
       const reports: ReadReport[] = [];
       await member.read(nothing, options?.onServed ? { ...options, onServed: (report) => reports.push(report) } : options);
-      for (const { method } of reports) options?.onServed?.({ method, index: member.status().applied });
-      return copyOfAnswer(look(readOnly(machine.state()))) as never;
+      return slices.run(() => {
+        for (const { method } of reports) options?.onServed?.({ method, index: member.status().applied });
+        return copyOfAnswer(look(readOnly(machine.state()))) as never;
+      });
     },
-    watch: (selector, options) =>
-      watchState(
-        selector,
-        options,
-        changes.sourceOf(() => machine.state()),
-      ) as never,
+    watch: (selector, options) => {
+      if (typeof selector === 'function') return watchState(selector, options, source) as never;
+      const request = encodeQuery(selector, 'selector');
+      return watchState(() => decodeResult(machine.query(request)), options, source) as never;
+    },
     events: (options) => member.events(options),
     subscribe: (listener) => changes.subscribe(listener),
     whileLeader: (task, options) => member.whileLeader(withExecute(task, execute), options),

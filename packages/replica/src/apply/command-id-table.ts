@@ -1,9 +1,10 @@
 import { decodeText, encodeText, invariant } from '@quorate/interface';
+import { maxIdBytes } from '@quorate/interface/internal';
 
 /** The limits of the table. Like those of sessions, they are part of the log format and cannot be configured. */
 export const commandIdLimits = {
   /** The maximum length of an id in UTF-8. */
-  idBytes: 128,
+  idBytes: maxIdBytes as number,
   /** The number of ids. Beyond it, the oldest id is forgotten. */
   ids: 100_000,
   /** The maximum size of all stored replies. Beyond it, the oldest replies are dropped, but their ids are kept. */

@@ -23,11 +23,11 @@ function wireCode({ code, outcome }: ConsensusError): number {
 }
 
 /**
- * Returns the error text to send, which is empty unless older clients do not know the code. Sending a text with every rejection
+ * Returns the error text to send, which is empty unless it is asked for or older clients do not know the code. Sending a text with every rejection
  * would be too expensive under overload.
  */
-function wireText({ code, message }: ConsensusError): Uint8Array {
-  return isKnownToAll(code) ? nothing : encodeText(message.slice(0, maxTextLength));
+function wireText({ code, message }: ConsensusError, explains: boolean): Uint8Array {
+  return isKnownToAll(code) && !explains ? nothing : encodeText(message.slice(0, maxTextLength));
 }
 
 /** The next large response for a client is built only once the client's send queue is below this size. */
@@ -103,12 +103,12 @@ export class Answers implements ReplySink {
     this.link.bytes += bytes;
   }
 
-  answer(number: number, error: ConsensusError | undefined, result: Uint8Array | undefined): void {
+  answer(number: number, error: ConsensusError | undefined, result: Uint8Array | undefined, explains = false): void {
     this.link.bytes -= this.open.get(number) ?? 0;
     this.open.delete(number);
     if (!this.link.up) return;
     const problem = error ?? this.tooLarge(result);
-    const bytes = problem === undefined ? (result ?? nothing) : wireText(problem);
+    const bytes = problem === undefined ? (result ?? nothing) : wireText(problem, explains);
     this.numbers.push(number);
     this.codes.push(problem === undefined ? 0 : wireCode(problem));
     this.lengths.push(bytes.length);

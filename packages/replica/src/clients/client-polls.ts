@@ -30,27 +30,33 @@ export class ClientPolls<M> {
 
   take({ guard, queries }: PollingClient, token: number, request: Uint8Array): void {
     const { member } = this;
-    const refusal = this.pending < member.options.limits.pendingReads ? this.refusal(guard) : overloaded;
-    if (refusal !== undefined) return queries.answer(token, refusal, undefined);
+    const query = this.pending < member.options.limits.pendingReads ? this.check(guard, request) : overloaded;
+    if (!(query instanceof Uint8Array)) return queries.answer(token, query, undefined);
     this.pending += 1;
     queries.expect(token, request.length);
-    this.handler.poll(request, (answer) => {
+    const done: Parameters<PollHandler['poll']>[1] = (answer) => {
       this.pending -= 1;
       member.post(() => {
         if (queries.link.isGone) return;
         if (typeof answer !== 'function') return queries.answer(token, answer, undefined);
         // The client may have lost its rights while the poll was waiting.
-        const problem = guard?.admit() ?? this.refusal(guard) ?? (queries.hasRoom ? undefined : overloaded);
+        const checked = guard?.admit() ?? this.check(guard, request);
+        if (!(checked instanceof Uint8Array)) return queries.answer(token, checked, undefined);
+        const problem = queries.hasRoom ? undefined : overloaded;
         queries.answer(token, problem, problem === undefined ? answer() : undefined);
       });
-    });
+    };
+    this.handler.poll(request, done, query);
   }
 
-  private refusal(guard: GuardedLink | undefined): ConsensusError | undefined {
-    if (guard === undefined) return undefined;
+  /** Returns the read that the poll stands for, as the guard allows it. */
+  private check(guard: GuardedLink | undefined, request: Uint8Array): Uint8Array | ConsensusError {
     const { guardedAs } = this.handler;
+    const query = this.handler.queryOf?.(request);
+    if (guard === undefined) return query ?? guardedAs;
+    if (query !== undefined) return guard.check(query, 'query');
     const checked = guard.check(guardedAs.slice(), 'query');
     if (!(checked instanceof Uint8Array)) return checked;
-    return checked.length === guardedAs.length && checked.every((byte, i) => byte === guardedAs[i]) ? undefined : rewritten;
+    return checked.length === guardedAs.length && checked.every((byte, i) => byte === guardedAs[i]) ? guardedAs : rewritten;
   }
 }

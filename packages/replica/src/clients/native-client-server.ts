@@ -23,6 +23,9 @@ import type { Member } from '../member.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Reads } from '../reads/reads.ts';
 import type { LinkStatus } from '../replica-status.ts';
+import type { CallerCommands } from '../commands/caller-commands.ts';
+import { storedId } from './stored-id.ts';
+import type { Done } from '../replica.ts';
 
 /** The maximum number of commands or reads in one frame from a client. */
 const maxRequestsPerFrame = 65_536;
@@ -61,6 +64,7 @@ export class NativeClientServer<M> {
   private readonly admission: Uses<PeerAdmission<M>, 'hello' | 'admit'>;
   private readonly proposals: Uses<Proposals<M>, 'refusals' | 'submit'>;
   private readonly reads: Uses<Reads<M>, 'applied' | 'query'>;
+  private readonly callers: Uses<CallerCommands<M>, 'submit'>;
   private readonly cutLink: { readonly cutOffAtMs: number };
   private readonly sessions: ClientSessions<M>;
   private readonly clients = new Map<LinkId, Client>();
@@ -75,6 +79,7 @@ export class NativeClientServer<M> {
       member: Member<M>;
       admission: Uses<PeerAdmission<M>, 'hello' | 'admit'>;
       apply: AppliedState;
+      commands: Uses<CallerCommands<M>, 'submit'>;
       proposals: Uses<Proposals<M>, 'refusals' | 'submit'>;
       reads: Uses<Reads<M>, 'applied' | 'query'>;
     },
@@ -85,8 +90,14 @@ export class NativeClientServer<M> {
     this.admission = parts.admission;
     this.proposals = parts.proposals;
     this.reads = parts.reads;
+    this.callers = parts.commands;
     this.cutLink = cutLink;
     this.sessions = new ClientSessions(parts);
+  }
+
+  /** A service's clients have sessions only, because its limits do not count the memory of ids. */
+  private get takesIds(): boolean {
+    return this.member.options.service === '';
   }
 
   servePolls(handler: PollHandler): void {
@@ -96,7 +107,7 @@ export class NativeClientServer<M> {
   handlers(receive: (link: LinkId, frame: Uint8Array) => void): TransportHandlers {
     const { member } = this;
     return {
-      hello: this.admission.hello(false),
+      hello: this.admission.hello(false, this.takesIds),
       self: member.options.self,
       admit: (hello) => {
         const { clientLinks } = member.options.limits;
@@ -151,7 +162,8 @@ export class NativeClientServer<M> {
 
   private commands({ state, guard, commands }: Client, message: ClientCommands, raw: Uint8Array): boolean {
     if (!fits(message.lengths, raw) || message.first < 1) return false;
-    const { session } = message;
+    const { session, id } = message;
+    if (id !== undefined && !(this.takesIds && session === 0 && message.lengths.length === 1)) return false;
     let answers = commands.get(session);
     if (answers === undefined) {
       for (const [name, other] of commands) if (other.idle) commands.delete(name);
@@ -181,6 +193,13 @@ export class NativeClientServer<M> {
       }
       if (token === answers.missing) answers.missing = Number.POSITIVE_INFINITY;
       answers.expect(token, length);
+      if (id !== undefined) {
+        const done: Done = (error, result) => answers.answer(token, error, result, true);
+        const stored = storedId(id, guard?.owner ?? '');
+        if (typeof stored === 'string') this.callers.submit(command, deadlineMs, { id: stored }, done);
+        else done(stored, undefined);
+        continue;
+      }
       const { lowestUnanswered } = message;
       const position = session === 0 ? undefined : { session, sequence: token, lowestUnanswered };
       const kind = session === 0 ? envelopeKinds.command : envelopeKinds.sessionCommand;

@@ -1,27 +1,12 @@
-import { argumentError, checkBytes, describeValue, encodeText } from '@quorate/interface';
+import { checkBytes } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
-import { commandIdLimits } from '../apply/command-id-table.ts';
+import { checkCommandId } from '@quorate/interface/internal';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { CommandId } from '../apply/envelope.ts';
 import type { ExecuteOptions } from '../replica-facade.ts';
 import type { Done } from '../replica.ts';
 import type { Proposals } from './proposals.ts';
 import type { TenureManager } from './tenure-manager.ts';
-
-/** True if the value can be the id of a command. */
-export function isCommandId(id: unknown): boolean {
-  // UTF-8 cannot represent half of a surrogate pair, so different ids would become equal.
-  return typeof id === 'string' && id !== '' && encodeText(id).length <= commandIdLimits.idBytes && !/\p{Surrogate}/u.test(id);
-}
-
-/** Throws `E_USAGE` unless the value is absent or can be the id of a command. */
-export function checkCommandId(id: unknown): void {
-  if (id === undefined || isCommandId(id)) return;
-  const got = typeof id === 'string' ? JSON.stringify(id.slice(0, 200)) : describeValue(id);
-  throw argumentError(
-    `the option "id" must be a text of 1 to ${commandIdLimits.idBytes} bytes in UTF-8, such as a UUID, got ${got}.`,
-  );
-}
 
 /** Submits the commands of `execute`, which may have an id, belong to a leader task, or be aborted. */
 export class CallerCommands<M> {

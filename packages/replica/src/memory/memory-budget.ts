@@ -27,6 +27,11 @@ const pauses = { withRoom: 100, full: 10 } as const;
 const maxStatisticsMs = 0.05;
 /** With more free heap than this, the pause between two readings of those statistics grows in proportion. */
 const ampleBytes = 128 * 2 ** 20;
+/**
+ * Commands do not wait for a measurement of more than `fromMs` while the process shows that there is room, if a byte that it has allocated
+ * since counts `weight` times. That ends after `pause` times the duration, because values that share their memory count more.
+ */
+const deferral = { fromMs: 5, weight: 8, pause: 2000 } as const;
 
 /**
  * The memory of all states of a member or node. A state machine reports its own use. Those that do not are charged with what the
@@ -54,6 +59,8 @@ export class MemoryBudget {
   private dueMs = 0;
   private garbageBytes = 0;
   private lastDurationMs = 0;
+  /** Set after a slow measurement. `allocated` is the least that the process has held since. */
+  private deferred: { allocated: MemoryUse; checkMs: number; readonly untilMs: number } | undefined;
   private examined = { allocated: noMemory, use: noMemory, dueMs: 0 };
 
   constructor(source: MemorySource, clock: MemoryBudget['clock']) {
@@ -85,6 +92,19 @@ export class MemoryBudget {
     this.other = use;
   }
 
+  /** Like `use`, but it may return an older figure, with which commands pass as they would with a new one. */
+  useForCommands(): MemoryUse {
+    const { deferred } = this;
+    if (deferred === undefined || this.creditBytes <= 0) return this.use();
+    const now = this.clock.monotonicMs();
+    if (now < deferred.checkMs) return this.total;
+    const allocated = this.source.allocated();
+    deferred.allocated = lowerUse(deferred.allocated, allocated);
+    deferred.checkMs = now + this.lastDurationMs;
+    const highest = addUse(this.total, addUse(allocated, deferred.allocated, -1), deferral.weight);
+    return now < deferred.untilMs && usedShare(highest, this.lowestLimit) < 1 ? this.total : this.use();
+  }
+
   /** Returns the use of all states. It is the same object until the next measurement. */
   use(): MemoryUse {
     if (this.changed.size + this.unknown.size === 0) return this.total;
@@ -105,6 +125,10 @@ export class MemoryBudget {
       (ownMs + processMs * Math.max(1, (free * this.lowestLimit.heapBytes) / ampleBytes)) *
         (free > 0 ? pauses.withRoom : pauses.full);
     this.lastDurationMs = durationMs;
+    const defers = durationMs > deferral.fromMs && this.unknown.size === 0 && free > 1 / 2;
+    this.deferred = defers
+      ? { allocated: this.source.allocated(), checkMs: startMs, untilMs: startMs + deferral.pause * ownMs }
+      : undefined;
     return this.total;
   }
 

@@ -69,7 +69,7 @@ export class MemoryGate<M = unknown> {
   beginBatch(isOwn: boolean): number {
     const { budget } = this;
     if (budget === undefined) return Infinity;
-    const level = this.tightest(budget);
+    const level = this.tightest(budget, budget.useForCommands());
     const free = 1 - usedShare(level.use, level.limit);
     this.full = free > 0 ? undefined : level;
     if (free > 0) this.reserve = undefined;
@@ -145,8 +145,8 @@ export class MemoryGate<M = unknown> {
     return this.reserve.admits(command.length, usedShare(use, limit));
   }
 
-  private tightest(budget: MemoryBudget): MemoryLevel {
-    let tightest: MemoryLevel = { name: this.member.options.name, use: budget.use(), limit: budget.limit };
+  private tightest(budget: MemoryBudget, use = budget.use()): MemoryLevel {
+    let tightest: MemoryLevel = { name: this.member.options.name, use, limit: budget.limit };
     for (const level of this.otherNodes?.() ?? this.otherMembers(budget, tightest.use))
       if (usedShare(level.use, level.limit) > usedShare(tightest.use, tightest.limit)) tightest = level;
     return tightest;

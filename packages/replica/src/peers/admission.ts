@@ -120,7 +120,7 @@ export class PeerAdmission<M> {
   }
 
   /** Encodes this member's hello. `keepsLives` announces that it runs the incarnation handshake before it uses a link. */
-  hello(keepsLives: boolean): Uint8Array {
+  hello(keepsLives: boolean, takesClientIds = false): Uint8Array {
     const { options, identity, memory } = this.member;
     const hello: Hello = {
       kind: 'hello',
@@ -133,6 +133,7 @@ export class PeerAdmission<M> {
       minVersion: wireVersion,
       maxVersion: wireVersion,
       keepsLives,
+      ...(takesClientIds && { takesClientIds }),
       ...(options.clientGuard !== undefined && { takesLogins: true }),
       ...(memory.announcedLimit && { memoryLimit: memory.announcedLimit }),
       ...(this.quorums.own && { quorumSizes: this.quorums.own }),

@@ -10,6 +10,8 @@ import type { GuardedAnswer } from '../apply/guarded-machine.ts';
 import type { Member } from '../member.ts';
 import type { Receiver } from '../commands/waiters.ts';
 import { BufferedAnswers } from './buffered-answers.ts';
+import { PacedReads } from './paced-reads.ts';
+import type { PacedMachine } from './paced-reads.ts';
 
 /**
  * A sentinel request that is never passed to the state machine. Its empty result only signals that a read of the requested level
@@ -94,6 +96,8 @@ export class Reads<M> {
   private diskMs = 0;
   private readonly streamed: StreamedAnswers<M>;
   private readonly buffered: BufferedAnswers<M>;
+  /** Undefined until the first read that needs it. */
+  private paced: PacedReads<M> | undefined;
 
   constructor(member: Member<M>, apply: AppliedState, readiness: Readiness<M>) {
     this.member = member;
@@ -105,7 +109,7 @@ export class Reads<M> {
 
   /** The number of reads that are waiting, or whose response is still being streamed. */
   get pending(): number {
-    return this.unserved + this.streamed.open.size;
+    return this.unserved + this.streamed.open.size + (this.paced?.size ?? 0);
   }
 
   /** The applied index, which is reported to clients with their replies. */
@@ -210,6 +214,7 @@ export class Reads<M> {
   /** Serves every read whose index is applied, in order of arrival. */
   answer(): void {
     this.diskMs = 0;
+    this.paced?.proceed();
     if (this.applied >= this.lowestAfter && this.mayServe) this.serveWaitingLocal();
     if (this.apply.applied < this.lowestIndex) return;
     const { applied } = this.apply;
@@ -282,6 +287,17 @@ export class Reads<M> {
   }
 
   private answerNow(query: PendingRead, request: Uint8Array, method: ReadReport['method']): void {
+    const kind = (this.member.options.stateMachine as PacedMachine).readKind?.(request);
+    if (kind === undefined) return this.run(query, request, method);
+    return (this.paced ??= new PacedReads(this.member)).take(kind, {
+      deadlineMs: query.deadlineMs,
+      consumer: query.consumer,
+      answer: () => this.run(query, request, method),
+      fail: (error) => this.fail(query, error),
+    });
+  }
+
+  private run(query: PendingRead, request: Uint8Array, method: ReadReport['method']): void {
     const { member } = this;
     this.served[method] = (this.served[method] ?? 0) + 1;
     try {
@@ -385,6 +401,7 @@ export class Reads<M> {
     this.unserved = 0;
     const error = this.member.error('E_STOPPED', `This member ${how}. Ask another member.`, 'not-applied');
     for (const query of all) this.fail(query, error);
+    this.paced?.giveUpAll(error);
     this.buffered.giveUpAll(error);
     this.streamed.giveUpAll(error);
   }
@@ -398,7 +415,7 @@ export class Reads<M> {
   }
 
   nextDeadlineMs(now: number): number {
-    return Math.min(this.buffered.nextDeadlineMs(now), this.nextReadDeadlineMs(now));
+    return Math.min(this.buffered.nextDeadlineMs(now), this.nextReadDeadlineMs(now), this.paced?.nextDeadlineMs(now) ?? Infinity);
   }
 
   private nextReadDeadlineMs(now: number): number {

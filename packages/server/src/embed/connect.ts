@@ -1,7 +1,7 @@
-import type { Client } from '@quorate/client';
+import type { Client, ReadOptions } from '@quorate/client';
 import { nodeHost } from '@quorate/host/node';
 import * as portable from '@quorate/member';
-import type { Closable, StateClient, StateDefinition } from '@quorate/member';
+import type { Closable, Queries, QueryCalls, StateClient, StateDefinition } from '@quorate/member';
 import { parseMemberUrl, peerSchemes, splitUrls, usage } from '@quorate/member/assembly';
 import { tcpTransport } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
@@ -31,10 +31,10 @@ const maxFrameBytes = 64 * 1024 * 1024;
  * ```
  */
 export function connect(urls: string | readonly string[], options: ConnectOptions & { readonly bytes: true }): Client & Closable;
-export function connect<State extends object, Command, Reply, Event extends object>(
+export function connect<State extends object, Command, Reply, Event extends object, Q extends Queries<State> = Queries<State>>(
   urls: string | readonly string[],
-  options: ConnectOptions & { readonly state: StateDefinition<State, Command, Reply, Event> },
-): StateClient<State, Command, Reply, Event>;
+  options: ConnectOptions & { readonly state: StateDefinition<State, Command, Reply, Event, Q> },
+): StateClient<State, Command, Reply, Event> & QueryCalls<Q, ReadOptions>;
 export function connect<State = unknown, Command = unknown, Reply = unknown, Event extends object = object>(
   urls: string | readonly string[],
   options?: ConnectOptions,

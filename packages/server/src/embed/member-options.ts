@@ -53,11 +53,15 @@ export interface MemberOptions<M> extends Omit<portable.MemberOptions<M>, 'core'
 }
 
 /** The options of {@link openMember} for a member whose state is plain data (`state`) instead of a state machine. */
-export interface StateMemberOptions<State extends object, Command, Reply, M = never, Event extends object = object> extends Omit<
-  MemberOptions<M>,
-  'stateMachine'
-> {
-  readonly state: portable.StateDefinition<State, Command, Reply, Event>;
+export interface StateMemberOptions<
+  State extends object,
+  Command,
+  Reply,
+  M = never,
+  Event extends object = object,
+  Q = portable.Queries<State>,
+> extends Omit<MemberOptions<M>, 'stateMachine'> {
+  readonly state: portable.StateDefinition<State, Command, Reply, Event, Q>;
   readonly stateMachine?: undefined;
 }
 
@@ -70,7 +74,8 @@ export interface StateDefinition<
   Command,
   Reply,
   Event extends object = object,
-> extends portable.StateDefinition<State, Command, Reply, Event> {
+  Q = portable.Queries<State>,
+> extends portable.StateDefinition<State, Command, Reply, Event, Q> {
   apply(state: State, command: Command, stamp: Stamp, out?: portable.Output<Event>): Reply;
 }
 

@@ -34,7 +34,7 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
 /** The type of the member of a state, as in `MemberOf<typeof counter>`. */
 export type MemberOf<Definition> =
   Definition extends portable.StateDefinition<infer State, infer Command, infer Reply, infer Event>
-    ? StateMember<State, Command, Reply, Event>
+    ? StateMember<State, Command, Reply, Event> & portable.QueryCalls<portable.QueriesOf<Definition>>
     : never;
 
 /**
@@ -54,9 +54,16 @@ export type MemberOf<Definition> =
  * await member.close();
  * ```
  */
-export async function openMember<State extends object, Command, Reply, M = never, Event extends object = object>(
-  given: WithParts<StateMemberOptions<State, Command, Reply, M, Event>>,
-): Promise<StateMember<State, Command, Reply, Event>>;
+export async function openMember<
+  State extends object,
+  Command,
+  Reply,
+  M = never,
+  Event extends object = object,
+  Q extends portable.Queries<State> = portable.Queries<State>,
+>(
+  given: WithParts<StateMemberOptions<State, Command, Reply, M, Event, Q>>,
+): Promise<StateMember<State, Command, Reply, Event> & portable.QueryCalls<Q>>;
 /** Opens a member with a state machine, whose commands and replies are bytes. */
 export async function openMember<M = never>(given: WithParts<MemberOptions<M>>): Promise<Member>;
 export async function openMember(given: object): Promise<object> {

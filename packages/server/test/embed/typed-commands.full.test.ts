@@ -73,3 +73,20 @@ test('a command of an unknown type is refused before it is replicated', async ()
   });
   expect(member.status().applied).toBe(applied);
 });
+
+test('the example of the guide runs a typed query', async () => {
+  const options = await optionsOfOne();
+  const users = defineState({
+    name: 'users',
+    initial: { names: [] as string[] },
+    commands: { add: (state, { name }: { name: string }) => state.names.push(name) - 1 },
+    queries: { name: (state, { id }: { id: number }) => state.names[id] },
+  });
+  await using member = await openMember({ ...options, state: users });
+  await using client = connect(options.clientUrl, { state: users });
+  const id = await member.execute({ type: 'add', name: 'Ann' });
+  const name = await client.read({ type: 'name', id }); // string | undefined
+  expectTypeOf(name).toEqualTypeOf<string | undefined>();
+  expectTypeOf(member).toEqualTypeOf<MemberOf<typeof users>>();
+  expect([name, await member.read({ type: 'name', id })]).toEqual(['Ann', 'Ann']);
+});

@@ -1,5 +1,5 @@
-import type { Client } from '@quorate/client';
-import type { Closable, ConnectOptions, Member, StateClient, StateDefinition, StateMember } from '@quorate/member';
+import type { Client, ReadOptions } from '@quorate/client';
+import type { Closable, ConnectOptions, Member, QueryCalls, StateClient, StateDefinition, StateMember } from '@quorate/member';
 import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import type { TestMemberOptions } from './options.ts';
 
@@ -69,9 +69,10 @@ export type StateTestCluster<
   Event extends object = object,
   Size extends number = 3,
   Opened = unknown,
+  Q = unknown,
 > = TestCluster<
-  StateMember<State, Command, Reply, Event> & BackupOf<Opened>,
-  StateClient<State, Command, Reply, Event>,
+  StateMember<State, Command, Reply, Event> & QueryCalls<Q> & BackupOf<Opened>,
+  StateClient<State, Command, Reply, Event> & QueryCalls<Q, ReadOptions>,
   MemberName<Size>,
   Omit<TestMemberOptions, 'core' | 'codec'> & { readonly state?: StateDefinition<object, unknown, unknown> }
 >;

@@ -1,6 +1,6 @@
 import { crc32 } from '@quorate/interface';
 import { connect } from '@quorate/member';
-import type { ConnectOptions, Member, StateDefinition, StateMember } from '@quorate/member';
+import type { ConnectOptions, Member, Queries, QueryCalls, StateDefinition, StateMember } from '@quorate/member';
 import { closable } from '@quorate/member/assembly';
 import { createMachines } from '@quorate/simulator';
 import { TimeDriver } from '@quorate/simulator/internal';
@@ -35,14 +35,15 @@ export async function testCluster<
   const Size extends number = 3,
   M = never,
   Opened = unknown,
+  Q extends Queries<State> = Queries<State>,
 >(
-  options: { readonly state: StateDefinition<State, Command, Reply, Event> } & TestClusterOptions<
-    NoInfer<Named<StateMember<State, Command, Reply, Event>, MemberName<Size>>>,
+  options: { readonly state: StateDefinition<State, Command, Reply, Event, Q> } & TestClusterOptions<
+    NoInfer<Named<StateMember<State, Command, Reply, Event> & QueryCalls<Q>, MemberName<Size>>>,
     Size,
     M,
     Opened
   >,
-): Promise<StateTestCluster<State, Command, Reply, Event, Size, Opened>>;
+): Promise<StateTestCluster<State, Command, Reply, Event, Size, Opened, Q>>;
 /** Starts a cluster with a state machine. The function is called for each start of a member, and must return a new one. */
 export async function testCluster<const Size extends number = 3, M = never, Opened = unknown>(
   options: { readonly stateMachine: StateMachineFactory } & TestClusterOptions<

@@ -24,6 +24,7 @@ const counter = defineState({
       return (state.total += 1);
     },
   },
+  queries: { total: (state) => state.total },
 });
 const add = { type: 'add' } as const;
 const total = (state: { readonly total: number }): number => state.total;
@@ -251,6 +252,7 @@ function groupSteps(cluster: Nodes, file: string) {
       await walk(group, {
         execute: async () => expect(await group.execute(add)).toBe(2),
         read: async () => expect(await group.read(total)).toBe(2),
+        watch: async () => expect(await group.watch({ type: 'total' }).next()).toEqual({ done: false, value: 2 }),
         whileLeader: () => inTenure(group, (task: Task) => walk(task, { execute: () => appliesOnce(task, group) })),
       });
     },

@@ -1,0 +1,100 @@
+import type { ClientCommands } from '@quorate/interface';
+import { isRetryable } from './answer.ts';
+import type { Answer } from './answer.ts';
+import type { CallbackQueue } from './callback-queue.ts';
+import type { WindowLimits } from './command-window.ts';
+import { outcomeNow } from './operation.ts';
+import type { Operation, Reason } from './operation.ts';
+import { commandsMessage } from './requests.ts';
+
+/** The numbers begin far above those of commands without a session, whose replies arrive in the same frames. */
+export const firstIdNumber: number = 2 ** 48;
+
+/** One client's commands with ids. The id makes a repetition safe, so they need no session, and each attempt has a new number. */
+export class IdWindow {
+  pendingBytes = 0;
+  readonly #limits: WindowLimits;
+  readonly #callbacks: CallbackQueue;
+  readonly #deliversOnce: boolean;
+  /** The commands whose callers wait, in the order of their calls. */
+  readonly #open = new Set<Operation>();
+  readonly #sent = new Map<number, Operation>();
+  #next = firstIdNumber;
+
+  constructor(deliversOnce: boolean, limits: WindowLimits, callbacks: CallbackQueue) {
+    this.#deliversOnce = deliversOnce;
+    this.#limits = limits;
+    this.#callbacks = callbacks;
+  }
+
+  get pending(): number {
+    return this.#open.size;
+  }
+
+  get inFlight(): number {
+    return this.#sent.size;
+  }
+
+  add(operation: Operation): void {
+    this.#open.add(operation);
+    this.pendingBytes += operation.body.length;
+  }
+
+  /** Sends the oldest commands, as far as the limits allow. */
+  flush(time: Parameters<typeof commandsMessage>[2], send: (message: ClientCommands, operation: Operation) => void): void {
+    let bytes = 0;
+    for (const operation of this.#open) {
+      bytes += operation.body.length;
+      if (this.#sent.size >= this.#limits.count || (bytes > this.#limits.bytes && this.#sent.size > 0)) return;
+      if (operation.outstanding) continue;
+      operation.outstanding = true;
+      this.#sent.set(this.#next, operation);
+      const message = commandsMessage({ first: this.#next++, operations: [operation] }, { id: 0, lowestUnanswered: 0 }, time);
+      send({ ...message, id: operation.id as string }, operation);
+    }
+  }
+
+  /** Handles one reply. Returns true if the command was sent only once. */
+  answered({ number, code, unknown, text = 'the cluster refused the request.', leader, result }: Answer): boolean {
+    const operation = this.#sent.get(number);
+    if (operation === undefined) return false;
+    const sentOnce = !operation.maybeApplied;
+    this.#sent.delete(number);
+    operation.outstanding = false;
+    operation.maybeApplied ||= unknown || !this.#deliversOnce;
+    if (code !== undefined && isRetryable(code)) return sentOnce;
+    if (code === undefined) this.#callbacks.succeed(operation, result);
+    else this.#callbacks.fail(operation, { code, text, leader }, outcomeNow(operation));
+    this.#drop(operation);
+    return sentOnce;
+  }
+
+  linkLost(): void {
+    for (const operation of this.#sent.values()) [operation.outstanding, operation.maybeApplied] = [false, true];
+    this.#sent.clear();
+  }
+
+  /** Fails all commands for which `due` returns true. Those in flight keep counting, so that a silent member is noticed. */
+  giveUp(due: (operation: Operation) => boolean, reason: () => Reason): void {
+    for (const operation of this.#open) {
+      if (!due(operation)) continue;
+      this.#callbacks.fail(operation, reason(), outcomeNow(operation));
+      this.#drop(operation);
+    }
+  }
+
+  each(visit: (operation: Operation) => void): void {
+    for (const operation of this.#open) visit(operation);
+  }
+
+  #drop(operation: Operation): void {
+    if (this.#open.delete(operation)) this.pendingBytes -= operation.body.length;
+  }
+}
+
+/** Why a command with an id is not sent to a member whose hello lacks `takesClientIds`. */
+export function takesNoIds(): Reason {
+  const text =
+    'the member takes no "id" from clients: it runs an older release, or a service. Upgrade the members, or omit the id.';
+  return { code: 'E_VERSION', text, leader: undefined };
+}

@@ -1,0 +1,36 @@
+import { argumentError } from '@quorate/interface';
+import type { Consistency } from '@quorate/interface';
+import type { WatchOptions } from '@quorate/member';
+import { ClientChanges, encodeQuery } from '@quorate/member/internal';
+import { toPromise } from '@quorate/replica';
+import type { CallOptions } from '@quorate/replica';
+import type { NodeContext } from '../node/node-context.ts';
+
+/** A replica holds a poll for half of this. The next one goes to another replica if that one has been cut off meanwhile. */
+const stallMs = 2000;
+const transient: ReadonlySet<string> = new Set(['E_OVERLOADED', 'E_NO_LEADER', 'E_TIMEOUT', 'E_UNAVAILABLE']);
+
+interface WatchedGroup {
+  readonly context: NodeContext;
+  readonly name: string;
+  readonly machine: string;
+  readonly read: (request: Uint8Array, options?: CallOptions) => Promise<Uint8Array>;
+  readonly isClosed: () => boolean;
+}
+
+/** Implements `watch` of a group as a client does, with long polls that follow the group's replicas wherever they move. */
+export function watchGroup(
+  { context: { host, router }, name, machine, read, isClosed }: WatchedGroup,
+  query: unknown,
+  options: WatchOptions<Consistency> | undefined,
+): AsyncIterableIterator<unknown> {
+  if (typeof (query as { readonly type?: unknown } | undefined)?.type !== 'string')
+    throw argumentError(
+      'a group watches only queries. Add a function to the "queries" of the state, and pass its name as { type }.',
+    );
+  const consistency = options?.consistency ?? 'linearizable';
+  const poll: WatchedGroup['read'] = (request, ofPoll) =>
+    toPromise((done) => router.poll(name, machine, request, consistency, host.monotonicMs() + 2 * stallMs, done), false, ofPoll);
+  const changes = new ClientChanges({ read }, { clock: host, stallMs, isClosed, poll, transient });
+  return changes.watchQuery(encodeQuery(query, 'query'), options);
+}

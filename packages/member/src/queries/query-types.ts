@@ -1,0 +1,52 @@
+import type { ReadLevel } from '@quorate/interface';
+import type { ReadOptions } from '@quorate/replica';
+import type { StopSignalOptions } from '../changes/change-stream.ts';
+
+/** The signature is declared as a method, so that a definition is assignable to one of a wider state. */
+interface Signature<State> {
+  query(state: State, query: never, active: { readonly version: number }): unknown;
+}
+
+/** The functions that answer queries, by the queries' `type`. */
+export type Queries<State> = Readonly<Record<string, Signature<State>['query']>>;
+
+type Fields<F> = F extends (state: never, query: infer Query, active: never) => unknown
+  ? [Query] extends [undefined]
+    ? unknown
+    : NonNullable<Query>
+  : never;
+
+type ResultOf<F> = F extends (...given: never) => infer Result ? Result : never;
+
+/** The options of the `watch` of a query. */
+export interface WatchOptions<Level = ReadLevel> extends StopSignalOptions {
+  /** How values are read. With `local`, a value may be older than the one before it after a failover. Default: `linearizable`. */
+  readonly consistency?: Level;
+}
+
+/** The forms of `read` and `watch` that take a query. */
+export interface QueryMethods<Q, Options, Level> {
+  /**
+   * Runs a query at a member, and resolves with a copy of its result. Rejects with `E_STATE_MACHINE` if the query throws, modifies the
+   * state or returns no JSON value, and with `E_VERSION` if that member lacks it.
+   */
+  read<Type extends keyof Q & string>(
+    query: { readonly type: Type } & Fields<Q[Type]>,
+    options?: Options,
+  ): Promise<ResultOf<Q[Type]>>;
+  /** Iterates over the current result of a query, and then over each one that differs. It may skip results, and throws as `read` does. */
+  watch<Type extends keyof Q & string>(
+    query: { readonly type: Type } & Fields<Q[Type]>,
+    options?: WatchOptions<Level>,
+  ): AsyncIterableIterator<ResultOf<Q[Type]>>;
+}
+
+/** What the queries `Q` add to a member, group or client. A state without queries adds nothing, so its test doubles need nothing. */
+export type QueryCalls<Q, Options = ReadOptions, Level = ReadLevel> = string extends keyof Q
+  ? unknown
+  : [keyof Q] extends [never]
+    ? unknown
+    : QueryMethods<Q, Options, Level>;
+
+/** The queries of a state's definition. */
+export type QueriesOf<Definition> = Definition extends { readonly queries?: infer Q } ? NonNullable<Q> : unknown;
