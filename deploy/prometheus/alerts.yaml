@@ -26,6 +26,11 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: '{{ $labels.instance }} has no leader. Its /health endpoint names the unreachable members.'
+      - alert: QuorateStatesDiffer
+        expr: max by (job) (quorate_differing_members or quorate_node_diverged_groups) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: 'The members of {{ $labels.job }} hold different states. Their logs say who differs from whom.'
       - alert: QuorateLinkMissing
         expr: |
           (count without (peer) (quorate_peer_up) or 0 * quorate_has_leader)

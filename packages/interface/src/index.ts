@@ -26,6 +26,7 @@ export { decodeText, encodeText } from './encoding/text.ts';
 export { ConsensusError } from './errors.ts';
 export type { ConsensusErrorCode, ExitCode, Failure, Outcome } from './errors.ts';
 export type { Consistency } from './network/runtime-messages.ts';
+export type { StateCheck, StateRepair } from './network/state-messages.ts';
 export type { ReadChoice, ReadLevel, ReadReport } from './reads.ts';
 export type { Config, Destination, MemberInfo } from './core/config.ts';
 export type { Epoch, EpochRun, Index, IndexRange, LinkId, MemberId, WriteNumber } from './identifiers.ts';

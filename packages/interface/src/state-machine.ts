@@ -132,9 +132,19 @@ export interface StateMachine {
   grows?(command: Uint8Array, stamp: Stamp): boolean | undefined;
   /**
    * Returns a hash of the whole state as a non-negative safe integer. Equal states must have equal hashes. It is called between
-   * commands, and only if the option `compareStatesEvery` is set, so it may be expensive.
+   * commands, and only with `compareStates` or the option `compareStatesEvery`. It must take well under an election timeout.
    */
   stateHash?(): number;
+  /**
+   * Replaces `stateHash` for `compareStates` if the state is large. The returned function is called until it returns the hash, and should
+   * take under a millisecond each time. No command is applied meanwhile. It may be dropped before its end.
+   */
+  stateHashInSteps?(): () => number | undefined;
+  /**
+   * If true, the members compare their hashes after each start and activation, and then within 1 % of their time, and report a difference
+   * (docs/operating/divergence.md). It needs `stateHash` or `stateHashInSteps`. Default: false.
+   */
+  readonly compareStates?: boolean;
   /**
    * Returns a sink for the bytes of a snapshot, whose `finish` replaces the whole state. The sink should throw if the bytes are
    * malformed, which stops the member. `version` is the snapshot's `SnapshotReader.version`, or else the `version` of the state

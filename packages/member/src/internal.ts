@@ -5,6 +5,7 @@ export { withRepairAdvice } from './repair/repair-options.ts';
 export { changeSamples, repairSamples } from './repair/repair-samples.ts';
 export type { SelfRepair } from './repair/self-repair.ts';
 export { MemberStart } from './bootstrap/member-start.ts';
+export { imposeState } from './operator-calls.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';
 export { callOptionNames, executeOptionNames, reportIgnoredOptions, warnOfUnknown } from './options/ignored-options.ts';
 export { hostsWithFaults, processWarnings } from './errors/process-warnings.ts';

@@ -46,6 +46,13 @@ export interface OperatorCalls {
    * ```
    */
   changeProtocol(protocol: string, options?: CallOptions & { readonly without?: readonly string[] }): Promise<void>;
+  /**
+   * Makes all other members replace their state with this member's, and resolves once each has stored it. Commands wait during the transfer.
+   *
+   * Rejects with `E_UNAVAILABLE` if a member is down or busy, `E_VERSION` if one runs an older release, `E_USAGE` if the state is on disk or is
+   * not compared, and `E_TIMEOUT` after `timeoutMs` (default 60 000). If the error's `outcome` is `unknown`, repeat the call.
+   */
+  imposeState(options?: CallOptions): Promise<void>;
 }
 
 const snapshotMs = 60_000;
@@ -84,10 +91,20 @@ export function operatorCalls(
         options,
       );
     },
+    imposeState: (options) => imposeState(replica, host, options),
     leader: () => hooks.leader(),
     peers: (options) => toPromise((done) => hooks.peers(deadlineMs('peers', options, electionTimeoutMs), done), false, options),
     snapshot: (options) => toPromise((done) => hooks.snapshot(deadlineMs('snapshot', options, snapshotMs), done), true, options),
   };
+}
+
+/** Implements `imposeState` for a member, or for a node's replica. */
+export async function imposeState({ hooks }: Replica, host: Host, options: CallOptions | undefined): Promise<void> {
+  if (hooks?.imposeState === undefined)
+    throw argumentError('only a state that is compared can be imposed. Set its "compareStates" to true on all members.');
+  const deadlineMs = host.monotonicMs() + (warnOfUnknown('imposeState', options)?.timeoutMs ?? snapshotMs);
+  const isCanceled = (): boolean => options?.signal?.aborted === true;
+  await toPromise((done) => hooks.imposeState?.(isCanceled, deadlineMs, (error) => done(error, undefined)), true, options);
 }
 
 function translated({ code, message, outcome, leaderHint }: ConsensusError): ConsensusError {

@@ -15,7 +15,9 @@ import { ControlPlane } from './control-plane.ts';
 import { CoreDriver } from './core-driver.ts';
 import { assembleDeploys, type Deploys } from './deploys/deploys.ts';
 import { JournalWatch } from './disk-health/journal-watch.ts';
+import { Divergence } from './divergence/divergence.ts';
 import { Eras } from './eras/eras.ts';
+import { comparesStates } from './features/feature-table.ts';
 import { Features } from './features/features.ts';
 import { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import { JournalWriter } from './journal-writer.ts';
@@ -64,6 +66,7 @@ export interface MemberParts<M> extends Deploys<M> {
   readonly features: Features<M>;
   readonly versions: VersionNegotiator<M>;
   readonly comparison: StateComparison<M>;
+  readonly divergence: Divergence<M> | undefined;
   readonly eras: Eras<M> | undefined;
   readonly clientServer: NativeClientServer<M> | undefined;
   readonly startup: Startup<M>;
@@ -104,7 +107,21 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands() || base.clock.holdsCommands());
   const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
   const captures = new StateCapture<M>(services);
-  const all = { driver, journalWatch, startup, shutdown, eras, forwarded, serve, campaign, commands, captures, ...services };
+  const divergence = comparesStates(options) ? new Divergence<M>({ captures, ...services }) : undefined;
+  const all = {
+    divergence,
+    driver,
+    journalWatch,
+    startup,
+    shutdown,
+    eras,
+    forwarded,
+    serve,
+    campaign,
+    commands,
+    captures,
+    ...services,
+  };
 
   const nested = [member.share, cutLink, snapshots.calls, snapshots.checkpoints?.exports, snapshots.checkpoints?.scrub];
   const components = new Components([...nested, ...Object.values(all)]);

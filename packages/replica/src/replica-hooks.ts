@@ -54,6 +54,8 @@ export interface ReplicaHooks {
   snapshot?(deadlineMs: number, done: SnapshotDone): void;
   /** The callback form of a member's `changeProtocol`. */
   changeProtocol?(change: ProtocolChange, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void;
+  /** The callback form of a member's `imposeState`. Absent unless states are compared. */
+  imposeState?(isCanceled: () => boolean, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void;
   /** What keeps the journal from filling the disk. */
   readonly disk?: {
     /** True while the disk has no room for the next snapshot, so that the state must not grow. */

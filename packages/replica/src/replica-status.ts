@@ -79,8 +79,10 @@ export interface ReplicaStatus {
   readonly failedUpgrade?: { readonly version: number; readonly member: string; readonly problem: string };
   /** The features that need every member, with the names of the members that are not known to support them. Absent if there are none. */
   readonly pendingFeatures?: readonly { readonly feature: string; readonly waitsFor: readonly string[] }[];
-  /** Members whose state differed at the last comparison of states (`compareStatesEvery`). */
+  /** The members whose state was found to differ from this member's, or with `compareStatesEvery` from the majority's. */
   readonly differing: readonly MemberId[];
+  /** Present while states are known to differ. Each side has the names of the members whose states were equal at `index`. */
+  readonly divergence?: { readonly index: number; readonly sides: readonly (readonly string[])[] };
   readonly links: readonly LinkStatus[];
   /** The known reasons why links to members are down. */
   readonly troubles: readonly LinkProblem[];

@@ -7,6 +7,7 @@ import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { CoreDriver } from './core-driver.ts';
 import { stalledReason } from './disk-health/disk-health.ts';
 import type { JournalWatch } from './disk-health/journal-watch.ts';
+import type { Divergence } from './divergence/divergence.ts';
 import type { Eras } from './eras/eras.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
@@ -35,6 +36,7 @@ interface TurnParts<M> {
   readonly clock: ClusterClock;
   readonly proposals: Proposals<M>;
   readonly versions: VersionNegotiator<M>;
+  readonly divergence: Divergence<M> | undefined;
   readonly eras: Eras<M> | undefined;
   readonly reads: Reads<M>;
   readonly snapshots: Snapshots<M>;
@@ -169,6 +171,7 @@ export class Turn<M> {
     control.visit(control.afterCommands, now);
     this.parts.journalWatch.checkLag(now);
     reads.answer();
+    this.parts.divergence?.proceed(now);
     this.parts.clientServer?.flush();
     links.flush();
     this.storeCommit(now);

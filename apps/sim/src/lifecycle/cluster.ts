@@ -195,6 +195,7 @@ export class Cluster {
     const who = event.group === undefined ? machine.name : `${machine.name} ${event.group}`;
     if (event.type === 'log') scene.trace(who, event.level, event.text);
     if (event.type === 'log' && event.level !== 'info') machine.said.push(event.text);
+    if (event.type === 'log' && event.text.includes('the states differ')) scene.violate('equal-states', `${who}: ${event.text}`);
     if (event.type === 'role') scene.trace(who, 'role', event.role.role);
     if (event.group === undefined) this.copies.heard(machine, event);
   }

@@ -62,6 +62,20 @@ test.each([true, false])(
   120_000,
 );
 
+test('a state that differs between members ends the run', { timeout: 120_000 }, async () => {
+  const open: ClusterSetup['open'] = (launch, _, usual) => {
+    const { name } = launch.options as { name: string };
+    const state = { name: 'list', initial: [], apply: (items: string[]) => items.push(name) };
+    return usual({ ...launch, isPlain: true, options: { ...launch.options, state } }).then((program) => ({
+      ...program,
+      read: () => new Promise(() => {}),
+    }));
+  };
+  const setup = { protocol: protocolNamed('raft') ?? expect.unreachable(), onNodes: false, open };
+  const { report } = await runLifecycle(setup, { ...lifecyclePlan(1, 20, false), nodeActions: [] });
+  expect(report.violations.map(({ invariant }) => invariant)).toContain('equal-states');
+});
+
 test('an added member that has lost only its identity file repairs itself', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('raft', 'lifecycle', [810_020])).toContain('fault: delete-files');
 });

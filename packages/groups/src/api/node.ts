@@ -9,6 +9,7 @@ import type { NodeContext } from '../node/node-context.ts';
 import type { NodeRuntime } from '../node/node-runtime.ts';
 import { adminCalls } from './admin-calls.ts';
 import type { AdminCalls } from './admin-calls.ts';
+import { divergenceStatus, type DivergenceStatus, imposeGroupState } from './divergence-calls.ts';
 import { groupHandle } from './group.ts';
 import type { GroupOf } from './group.ts';
 import type { GroupTasks } from './group-tasks.ts';
@@ -38,7 +39,12 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
    * Returns the memory that this node's replicas use together with its limit, the repairs and unfinished changes of nodes, the features
    * that nodes hold back, and its certificates. `memory` and `certificates` are absent unless `@quorate/server` runs the node.
    */
-  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'certificates'>;
+  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'certificates'> & DivergenceStatus;
+  /**
+   * Makes the other replicas of a group take the state of this node's replica, as `Member.imposeState` does. Also rejects with `E_NO_GROUP`,
+   * and with `E_NOT_MEMBER` if this node has no replica of the group.
+   */
+  imposeState(group: string, options?: CallOptions): Promise<void>;
   /** `timeoutMs` bounds the whole shutdown, including the snapshots of plain states. Default: 8 s, or more with a long election timeout. */
   close(options: Pick<CallOptions, 'timeoutMs'>): Promise<void>;
   /** Shuts down gracefully: transfers leaderships, finishes the calls in flight, and closes files and sockets. It may be called more than once. */
@@ -82,12 +88,14 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     group,
     ...adminCalls(context, group, urlOf),
     ...recoveryCalls(context),
+    imposeState: (name: string, options?: CallOptions) => imposeGroupState(context, name, options),
     metrics: nodeMetrics(context),
     status() {
       const { repairs, pendingChanges, pendingFeatures, certificates } = context.directoryReplica.status();
       const memory = context.memory?.budget.status();
       return {
         ...(memory && { memory }),
+        ...divergenceStatus(context),
         ...(repairs && { repairs }),
         ...(pendingChanges && { pendingChanges }),
         ...(pendingFeatures && { pendingFeatures }),

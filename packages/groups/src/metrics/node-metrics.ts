@@ -90,6 +90,8 @@ export function nodeMetrics(context: NodeContext): () => string {
       'Committed entries that are not applied yet.',
       sum(({ queues }) => queues.unapplied),
     );
+    const diverged = sum(({ divergence }) => divergence !== undefined);
+    yield gauge('diverged_groups', 'Groups with a replica here whose states differ.', diverged);
     yield* engineSamples(
       statuses.flatMap(({ engine }) => engine ?? []),
       'quorate_node',

@@ -6,6 +6,7 @@ import type { MemberFeatures } from './member-features.ts';
 import type { MembershipMessage, Presence } from './membership-messages.ts';
 import type { Index, MemberId } from '../identifiers.ts';
 import type { MemoryUse } from '../state-machine.ts';
+import type { StateCheck, StateRepair } from './state-messages.ts';
 
 /**
  * Every message that does not belong to a consensus protocol: those between replicas, and those between a replica and its native
@@ -29,6 +30,8 @@ export type RuntimeMessage =
   | KnownIncarnations
   | IncarnationsAgreed
   | StateHash
+  | StateCheck
+  | StateRepair
   | ClockReading
   | HistoryReport
   /** A leader's request to try an upgrade on the state at `index` or later. The answer has `problem`, which is empty after a success. */

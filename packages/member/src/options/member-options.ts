@@ -271,6 +271,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     queries: undefined,
     trial: undefined,
     undefinedInOldEntries: undefined,
+    compareStates: undefined,
   },
   rules: {
     name: { words: 'a name', accepts: (value) => typeof value === 'string' && value !== '' },
@@ -282,6 +283,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     prepare: { type: 'function' },
     trial: { oneOf: [true, false] },
     undefinedInOldEntries: { oneOf: ['keep', 'delete'] },
+    compareStates: { oneOf: [true, false] },
   },
   contradictions(state) {
     const problem = plainProblem(state.initial, 'state');

@@ -4,6 +4,7 @@ import { plainDeploys, type PlainDeploys } from './deploys/plain-deploys.ts';
 import { initialNamed, machineNameOf } from './initial-state.ts';
 import { plainProblem } from './plain-data.ts';
 import type { PlainKind } from './plain-data.ts';
+import { plainHash } from './plain-hash.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 import { plainGuards } from './memory/plain-guards.ts';
 import { isStackOverflow } from './memory/stack-trial.ts';
@@ -65,6 +66,8 @@ export function plainMachine<State extends object, Command, Reply, Event extends
       return ordered !== undefined;
     },
     versionActivated: upgrade,
+    compareStates: definition.compareStates ?? true,
+    stateHashInSteps: () => plainHash(state),
     version: definition.version ?? 1,
     state: () => state,
     ...hooks,

@@ -33,6 +33,8 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    * overflow in `apply` itself stops every member. Default: only commands with 1 000 values or 64 KiB are tried.
    */
   readonly trial?: boolean;
+  /** If false, the members do not compare their states, so a difference goes unnoticed. Default: true. */
+  readonly compareStates?: boolean;
   /**
    * The version of `apply`. Raise it with each change of what commands do. Default 1. `stamp.version` is the highest version that all
    * members have.

@@ -112,6 +112,7 @@ export function stateMemberOf(
     peers: (options) => member.peers(options),
     snapshot: (options) => member.snapshot(options),
     changeProtocol: (protocol, options) => member.changeProtocol(protocol, options),
+    imposeState: (options) => member.imposeState(options),
     transfer: (to) => member.transfer(to),
     transferLeadership: (name, options) => member.transferLeadership(name, options),
     close: member.close,

@@ -63,6 +63,7 @@ export class Apply<M> {
   seal: Era | undefined;
   /** The index of the newest snapshot that is to replace the state. */
   private awaitedIndex: Index = 0;
+  private stopIndex: Index = Number.POSITIVE_INFINITY;
   private readonly member: Member<M>;
   private readonly waiters: Waiters;
   private readonly events: ApplyEvents;
@@ -167,7 +168,7 @@ export class Apply<M> {
   }
 
   get due(): boolean {
-    return !this.paused && !this.isHeld && !this.fetching && this.applied < this.open;
+    return !this.paused && !this.isHeld && !this.fetching && this.applied < this.open && this.applied < this.stopIndex;
   }
 
   /** True while a snapshot is about to replace the state, so that no entries may be applied. */
@@ -178,6 +179,16 @@ export class Apply<M> {
   /** Pauses until a snapshot at `index` is restored, unless the state has reached that index. */
   awaitSnapshot(index: Index): void {
     this.awaitedIndex = Math.max(this.awaitedIndex, index);
+  }
+
+  /** Applies no entry after `index`, until it is called again. */
+  stopAt(index: Index): void {
+    this.stopIndex = index;
+  }
+
+  /** The index of the last entry that is applied, at least in part. */
+  get begun(): Index {
+    return this.midCommand ? this.applied + 1 : this.applied;
   }
 
   hold(isHeld: boolean): void {
@@ -262,7 +273,7 @@ export class Apply<M> {
 
   /** Applies entries of one batch. Returns false when the time slice is over. */
   private applyBatch(batch: EntryBatch, until: number): boolean {
-    const last = Math.min(lastOf(batch), this.open);
+    const last = Math.min(lastOf(batch), this.open, this.stopIndex);
     invariant(batch.first <= this.applied + 1 && this.applied < last, 'the batch must contain the next entry to apply');
     if (batch.kind !== 'command') {
       this.applied = last;

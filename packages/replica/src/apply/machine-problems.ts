@@ -12,6 +12,7 @@ const methods = [
   'restore',
   'memoryUse',
   'grows',
+  'stateHashInSteps',
 ] as const;
 const engineMethods = ['open', 'pressure', 'checkpoint', 'export', 'close', 'clear'];
 
@@ -29,6 +30,8 @@ export function machineProblems(machine: StateMachine): readonly string[] {
     const kind = Object.prototype.toString.call(machine[method]);
     if (/Async|Generator/u.test(kind)) problems.push(`stateMachine.${method} must be a synchronous function, but is async`);
   }
+  if (machine.compareStates === true && machine.stateHash === undefined && machine.stateHashInSteps === undefined)
+    problems.push('stateMachine.compareStates needs stateMachine.stateHash, which is missing');
   const durable: object | null | undefined = machine.durable;
   for (const method of durable === undefined ? [] : engineMethods)
     if (typeof (durable as Record<string, unknown> | null)?.[method] !== 'function')

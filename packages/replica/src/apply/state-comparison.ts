@@ -1,4 +1,5 @@
 import type { MemberId, StateHash } from '@quorate/interface';
+import { differenceAdvice } from '../divergence/difference.ts';
 import type { PeerFeatures } from '../features/features.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
@@ -35,6 +36,11 @@ export class StateComparison<M> {
    */
   get differing(): readonly MemberId[] {
     return [...this.verdicts].flatMap(([id, { differs }]) => (differs ? [id] : []));
+  }
+
+  forget(): void {
+    this.rounds.clear();
+    this.verdicts.clear();
   }
 
   /** Called for each ordinal, even if the state machine did not see its entry, so that no comparison is left out. */
@@ -87,9 +93,6 @@ export class StateComparison<M> {
     const names = newlyDiffering.map((id) => memberName(member.roster.config, id)).join(', ');
     const who =
       majorityHash === undefined ? `${names} have different states` : `the state of ${names} differs from that of the majority`;
-    member.log('error', `E_STATE_MACHINE: ${who} (after command ${ordinal}). ${advice}`);
+    member.log('error', `E_STATE_MACHINE: ${who} (after command ${ordinal}). ${differenceAdvice}`);
   }
 }
-
-const advice =
-  'The same commands must produce the same state. Check the state machine for randomness, clocks and version differences, and check the hosts for faulty memory.';

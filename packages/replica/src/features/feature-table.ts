@@ -12,7 +12,7 @@ export interface FeatureState {
 interface Setting {
   readonly keepsHistory: boolean;
   readonly share: object | undefined;
-  readonly options: { readonly allowJoin?: object | undefined; readonly stateMachine: StateMachine };
+  readonly options: { readonly allowJoin?: object | undefined } & ComparingOptions;
 }
 
 interface FeatureRule {
@@ -55,6 +55,8 @@ const table = {
   },
   clocks: { bit: 9 },
   upgradeTrials: { bit: 10, isOffered: ({ options }: Setting): boolean => applicationOf(options.stateMachine) !== undefined },
+  stateChecks: { bit: 11, isOffered: ({ options }: Setting): boolean => options.stateMachine.compareStates === true },
+  stateRepairs: { bit: 12, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
 } as const;
 
 export type Feature = keyof typeof table;
@@ -75,6 +77,15 @@ export const featureOfEntry: readonly (Feature | undefined)[] = Array.from({ len
 /** Returns the set of the features that match. */
 export function featureSet(matches: (feature: Feature) => boolean): number {
   return allFeatures.reduce((set, feature) => (matches(feature) ? set | (1 << featureTable[feature].bit) : set), 0);
+}
+
+interface ComparingOptions {
+  readonly compareStatesEvery: number;
+  readonly stateMachine: StateMachine;
+}
+
+export function comparesStates({ stateMachine, compareStatesEvery }: ComparingOptions): boolean {
+  return stateMachine.compareStates === true || compareStatesEvery > 0;
 }
 
 export function hasFeature(set: number | undefined, feature: Feature): boolean {

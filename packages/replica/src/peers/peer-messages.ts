@@ -5,6 +5,7 @@ import type { Forwarding } from '../commands/forwarding.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Uses } from '../components.ts';
 import type { UpgradeTrials } from '../deploys/upgrade-trials.ts';
+import type { Divergence } from '../divergence/divergence.ts';
 import type { Eras } from '../eras/eras.ts';
 import type { FirstCampaign } from '../leadership/first-campaign.ts';
 import type { Member } from '../member.ts';
@@ -33,6 +34,7 @@ interface MessageParts<M> {
   readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'take'>;
   readonly trials: Uses<UpgradeTrials<M>, 'receive' | 'cancel'> | undefined;
   readonly campaign: FirstCampaign<M>;
+  readonly divergence: Uses<Divergence<M>, 'receive'> | undefined;
   readonly eras: Uses<Eras<M>, 'announce' | 'take'> | undefined;
 }
 
@@ -91,6 +93,10 @@ export class PeerMessages<M> implements LinkListener {
         return proposals.unprepared(link, message, raw);
       case 'snapshot-read':
         serve.read(link, message);
+        return true;
+      case 'state-check':
+      case 'state-repair':
+        this.parts.divergence?.receive(peer, message, raw);
         return true;
       case 'state-hash':
         comparison.receive(peer, message);

@@ -69,6 +69,8 @@ const memberStories: readonly Story[] = [
   [{ n1: down }, 'QuorateMemberDown'],
   [{ n1: down, n2: down }, 'QuorateMemberDown', 'QuorateNoMajority'],
   [{ n1: { quorate_has_leader: '0x12' } }, 'QuorateNoLeader'],
+  [{ n1: { quorate_differing_members: '1x12' } }, 'QuorateStatesDiffer'],
+  [{ n1: { quorate_node_diverged_groups: '1x12' } }, 'QuorateStatesDiffer'],
   [{ n1: { quorate_peer_up: '_x12' } }, 'QuorateLinkMissing'],
   [{ n1: { quorate_epoch: '1+1x12', quorate_leader_changes_total: '1+1x12' } }, 'QuorateLeaderChanges'],
   [{ n1: { quorate_overloaded_total: '0+9x12' } }, 'QuorateOverloaded'],

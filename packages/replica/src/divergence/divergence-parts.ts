@@ -1,0 +1,21 @@
+import type { Apply } from '../apply/apply.ts';
+import type { Proposals } from '../commands/proposals.ts';
+import type { Uses } from '../components.ts';
+import type { PeerFeatures } from '../features/features.ts';
+import type { Member } from '../member.ts';
+import type { Links } from '../peers/links.ts';
+import type { CatchUp } from '../reads/catch-up.ts';
+import type { Snapshots } from '../snapshots/snapshots.ts';
+
+/** The components of the member that the comparison and the repair of states use. */
+export interface DivergenceParts<M> {
+  readonly member: Member<M>;
+  readonly apply: Readonly<Apply<M>>;
+  readonly features: PeerFeatures;
+  readonly links: Uses<Links<M>, 'peers' | 'linkOf' | 'sendRuntime' | 'watch'>;
+  readonly catchUp: Uses<CatchUp<M>, 'isDone'>;
+  readonly proposals: Uses<Proposals<M>, 'submit'>;
+  readonly snapshots: Uses<Snapshots<M>, 'doing' | 'calls'>;
+  readonly captures: { restored(): void };
+  readonly comparison: { forget(): void };
+}

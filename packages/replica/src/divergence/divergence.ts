@@ -1,0 +1,104 @@
+import type { ConsensusError, MemberId, StateCheck, StateRepair } from '@quorate/interface';
+import { Difference } from './difference.ts';
+import type { DivergenceParts } from './divergence-parts.ts';
+import { RepairCall } from './repair-call.ts';
+import { repairSteps, RepairTarget, type SendRepair } from './repair-target.ts';
+import { StateChecks } from './state-checks.ts';
+
+/** Finds and ends differences between the members' states. Both stop the applying of entries, so a repair suspends the comparisons. */
+export class Divergence<M> {
+  readonly difference: Difference<M>;
+  private readonly parts: DivergenceParts<M>;
+  private readonly checks: StateChecks<M> | undefined;
+  private call: RepairCall<M> | undefined;
+  private target: RepairTarget<M> | undefined;
+  private token = 0;
+
+  constructor(parts: DivergenceParts<M>) {
+    this.parts = parts;
+    this.difference = new Difference(parts.member);
+    if (parts.member.options.stateMachine.compareStates === true) this.checks = new StateChecks(parts, this.difference);
+  }
+
+  impose(isCanceled: () => boolean, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void {
+    const { member } = this.parts;
+    const refusal = member.notRunning('') ?? this.refusal();
+    if (refusal !== undefined) return done(refusal);
+    const finish = (error: ConsensusError | undefined): void => {
+      this.call = undefined;
+      member.deliver(done, 0, error, undefined);
+    };
+    const request = { deadlineMs, isCanceled, send: this.sender(), nextToken: () => ++this.token, done: finish };
+    this.call = new RepairCall(this.parts, request);
+    member.schedule();
+  }
+
+  /** Called once per turn, after entries were applied. */
+  proceed(now: number): void {
+    if (this.parts.member.state !== 'running') return this.giveUpAll();
+    this.call?.proceed(now);
+    if (this.target?.isOver(now) === true) this.release();
+    if (this.target === undefined) this.checks?.proceed(now);
+    else this.target.proceed();
+  }
+
+  nextDeadlineMs(): number {
+    return Math.min((this.target ?? this.checks)?.deadlineMs ?? Infinity, this.call?.deadlineMs ?? Infinity);
+  }
+
+  receive(from: MemberId, message: StateCheck | StateRepair, raw: Uint8Array): void {
+    if (message.kind === 'state-check') return this.target === undefined ? this.checks?.receive(from, message) : undefined;
+    const { step, token, value } = message;
+    if (step >= repairSteps.done) return this.call?.answered(from, message);
+    if (step === repairSteps.end) return this.target?.source === from ? this.release() : undefined;
+    if (step === repairSteps.hold && this.target === undefined) {
+      this.checks?.reset();
+      this.target = new RepairTarget(this.parts, this.sender(), { source: from, timeoutMs: value });
+    }
+    if (this.target?.source !== from) return this.sender()(from, { step: repairSteps.refused, token, value: 0 });
+    this.target.take(message, raw);
+    if (step !== repairSteps.store) return;
+    // All members have replaced their states.
+    this.difference.forget();
+    this.parts.comparison.forget();
+  }
+
+  giveUpAll(): void {
+    this.checks?.reset();
+    this.release();
+    this.call?.fail('E_STOPPED', 'this member has stopped. Start it, and repeat the call.');
+  }
+
+  private refusal(): ConsensusError | undefined {
+    const { member } = this.parts;
+    if (this.call !== undefined)
+      return member.error(
+        'E_CHANGE_IN_PROGRESS',
+        'this member is imposing its state already. Wait for that call.',
+        'not-applied',
+      );
+    if (member.options.stateMachine.durable === undefined) return undefined;
+    const text =
+      'a state on disk cannot be imposed. Make this member the leader, take a snapshot, and replace the members that differ with new ones.';
+    return member.error('E_USAGE', text, 'not-applied');
+  }
+
+  private release(): void {
+    if (this.target !== undefined) this.parts.apply.stopAt(Number.POSITIVE_INFINITY);
+    this.target = undefined;
+  }
+
+  private sender(): SendRepair {
+    const { member, links } = this.parts;
+    return (to, fields, raw = new Uint8Array(0)) => {
+      const message: StateRepair = { kind: 'state-repair', ...fields };
+      // Some answers arise after a turn has flushed its links, so all messages wait for the next turn.
+      member.post(() => {
+        const link = links.linkOf(to);
+        if (to === member.options.self) this.receive(to, message, raw);
+        else if (link !== undefined && this.parts.features.has(to, 'stateRepairs'))
+          links.sendRuntime(link, 'bulk', message, [raw]);
+      });
+    };
+  }
+}

@@ -1,0 +1,99 @@
+import type { Index } from '@quorate/interface';
+import type { DivergenceParts } from './divergence-parts.ts';
+
+/** The pause after a hash, as a multiple of its cost. That keeps comparisons below 1 % of the time. */
+const pauseFactor = 125;
+/** What the messages and turns of a comparison are taken to cost. */
+const overheadMs = 0.2;
+/** A stall of the process looks like an expensive hash, so a cost counts only up to twice the previous one, plus this. */
+const maxRiseMs = 40;
+/** The maximum number of steps per turn. It matters if the clock stands still within a turn, as in the simulator. */
+const maxSteps = 32;
+
+/** Until when each node has used up its time for hashes. Its replicas share that time, and so take turns. */
+const spentUntilMs = new WeakMap<object, number>();
+
+interface Job {
+  readonly index: Index;
+  readonly isUrgent: boolean;
+  readonly done: (hash: number | undefined, pauseMs: number) => void;
+  step: (() => number | undefined) | undefined;
+  costMs: number;
+  longestMs: number;
+}
+
+/** Hashes the state at a given index, in time slices. Later entries wait meanwhile, but messages and heartbeats do not. */
+export class StateHasher<M> {
+  /** True once the state machine has failed, or has proved too slow. */
+  isDisabled = false;
+  private readonly parts: DivergenceParts<M>;
+  private job: Job | undefined;
+  private lastCostMs = 0;
+  private lastLongestMs = 0;
+
+  constructor(parts: DivergenceParts<M>) {
+    this.parts = parts;
+  }
+
+  /** Replaces the job in progress. `done` gets no hash if the state has passed `index`. */
+  begin(index: Index, isUrgent: boolean, done: Job['done']): void {
+    this.job = { index, isUrgent, done, step: undefined, costMs: 0, longestMs: 0 };
+    this.parts.apply.stopAt(index);
+  }
+
+  cancel(): void {
+    if (this.job !== undefined) this.parts.apply.stopAt(Number.POSITIVE_INFINITY);
+    this.job = undefined;
+  }
+
+  proceed(): void {
+    const { job } = this;
+    if (job === undefined) return;
+    const { member, apply } = this.parts;
+    if (this.isDisabled || apply.paused || apply.begun > job.index) return this.end(job, undefined);
+    if (apply.applied < job.index) return;
+    const startMs = member.now();
+    let hash: number | undefined;
+    this.isDisabled = !member.machine.contain('stateHash', () => (hash = this.slice(job, startMs)));
+    const spentMs = member.now() - startMs;
+    job.costMs += spentMs;
+    job.longestMs = Math.max(job.longestMs, spentMs);
+    if (hash === undefined) return member.schedule();
+    this.checkBlocking(job);
+    this.end(job, hash);
+  }
+
+  private slice(job: Job, startMs: number): number | undefined {
+    const { member } = this.parts;
+    const { stateMachine, limits } = member.options;
+    job.step ??= stateMachine.stateHashInSteps?.() ?? (() => stateMachine.stateHash?.() ?? Number.NaN);
+    let hash = job.step();
+    for (let i = 1; hash === undefined && i < maxSteps && member.now() < startMs + limits.sliceMs; i++) hash = job.step();
+    if (hash === undefined || (Number.isSafeInteger(hash) && hash >= 0)) return hash;
+    throw new TypeError('it must return a non-negative safe integer');
+  }
+
+  private checkBlocking({ longestMs }: Job): void {
+    const { member } = this.parts;
+    const limitMs = (member.protocols.core.electionTimeoutMs ?? Number.POSITIVE_INFINITY) / 2;
+    // A single long step may have been a stall of the process.
+    this.isDisabled = Math.min(longestMs, this.lastLongestMs) > limitMs;
+    this.lastLongestMs = longestMs;
+    if (!this.isDisabled) return;
+    const what = `hashing the state blocks for ${Math.round(longestMs)} ms, which could cause an election`;
+    const advice = 'Raise the election timeout, split the widest object of a plain state, or implement stateHashInSteps.';
+    member.log('warn', `${what}, so this member is not compared until it restarts. ${advice}`);
+  }
+
+  private end(job: Job, hash: number | undefined): void {
+    const { member } = this.parts;
+    this.cancel();
+    let pauseMs = pauseFactor * (Math.min(job.costMs, 2 * this.lastCostMs + maxRiseMs) + overheadMs);
+    if (hash !== undefined) this.lastCostMs = job.costMs;
+    if (member.share !== undefined && !job.isUrgent) {
+      pauseMs += Math.max(0, (spentUntilMs.get(member.share.pool) ?? 0) - member.now());
+      spentUntilMs.set(member.share.pool, member.now() + pauseMs);
+    }
+    job.done(hash, Math.ceil(pauseMs));
+  }
+}
