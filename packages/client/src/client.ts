@@ -96,8 +96,9 @@ export interface Client {
 export function createClient(options: ClientOptions): Client {
   const resolved = resolveClientOptions(options);
   const machine = new NativeClient(resolved);
-  machine.start();
   const { host } = resolved;
+  if (host.detach === undefined) machine.start();
+  else host.detach(() => machine.start());
   const call = (body: Uint8Array, read: ReadOptions | undefined, options: ExecuteOptions): Promise<Uint8Array> => {
     checkBytes(body, read === undefined ? 'command' : 'request');
     checkCallOptions(options, Number.MIN_VALUE);

@@ -10,7 +10,7 @@ export interface ClientOptions {
   readonly endpoints: readonly string[];
   /** The transport. The client starts and closes it, so do not share it. */
   readonly transport: Transport;
-  readonly host: Pick<Host, 'monotonicMs' | 'random' | 'endOfTurn' | 'at'>;
+  readonly host: Pick<Host, 'monotonicMs' | 'random' | 'endOfTurn' | 'at' | 'detach'>;
   readonly codec: MessageCodec<RuntimeMessage>;
   /**
    * The expected cluster id; members of other clusters are refused with `E_CLUSTER_ID`. Default: the id of the first member that

@@ -1,5 +1,6 @@
 import { DeadlineHeap } from './deadline-heap.ts';
 import type { Deadline } from './deadline-heap.ts';
+import { detach } from './detach.ts';
 
 export interface Timers {
   readonly at: (deadlineMs: number, run: () => void) => { cancel(): void };
@@ -37,7 +38,7 @@ export function createTimers(monotonicMs: () => number): Timers {
     clearTimeout(timer as NodeJS.Timeout);
     armedMs = first.deadlineMs;
     const delayMs = Math.min(Math.max(Math.ceil(armedMs - monotonicMs()), 1), maxTimeoutMs);
-    timer = setTimeout(fire, delayMs);
+    timer = detach(() => setTimeout(fire, delayMs));
   };
 
   const fire = (): void => {

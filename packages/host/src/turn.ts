@@ -1,6 +1,9 @@
+import { detach } from './detach.ts';
+
 /** Implements `Host.endOfTurn`: all callbacks of one turn run in a single task, which `schedule` adds to the event loop. */
 export function createTurn(schedule: (run: () => void) => void): (run: () => void) => void {
   let runs: (() => void)[] = [];
+  const scheduleEnd = (): void => schedule(end);
   const end = (): void => {
     const now = runs;
     runs = [];
@@ -10,7 +13,7 @@ export function createTurn(schedule: (run: () => void) => void): (run: () => voi
       } catch (error) {
         // The error must reach the process, but the remaining callbacks of this turn still have to run.
         if (i + 1 < now.length) {
-          if (runs.length === 0) schedule(end);
+          if (runs.length === 0) detach(scheduleEnd);
           runs.unshift(...now.slice(i + 1));
         }
         throw error;
@@ -18,7 +21,7 @@ export function createTurn(schedule: (run: () => void) => void): (run: () => voi
     }
   };
   return (run) => {
-    if (runs.length === 0) schedule(end);
+    if (runs.length === 0) detach(scheduleEnd);
     runs.push(run);
   };
 }

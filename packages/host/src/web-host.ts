@@ -1,5 +1,6 @@
 import { crc32 } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
+import { detach } from './detach.ts';
 import { secureRandom } from './secure-random.ts';
 import { createTimers } from './timers.ts';
 import { createTurn } from './turn.ts';
@@ -16,6 +17,7 @@ export function webHost(): Host {
     random: secureRandom,
     endOfTurn: createTurn(nextTask()),
     at: createTimers(monotonicMs).at,
+    detach,
     crc32,
   };
 }

@@ -22,6 +22,11 @@ export interface Host {
    * this call.
    */
   at(deadlineMs: number, run: () => void): { cancel(): void };
+  /**
+   * Calls `run` at once, outside the caller's asynchronous context, such as that of an `AsyncLocalStorage`. Members and clients start this
+   * way, because their sockets outlive the request that opens them. Default: a plain call.
+   */
+  detach?<Result>(run: () => Result): Result;
   /** The fastest CRC-32 implementation of this host. */
   readonly crc32: Crc32;
 }

@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import type { Host } from '@quorate/interface';
+import { detach } from '../detach.ts';
 import { secureRandom } from '../secure-random.ts';
 import { createTimers } from '../timers.ts';
 import { createTurn } from '../turn.ts';
@@ -25,6 +26,7 @@ export function nodeHost(): NodeHost {
     random: secureRandom,
     endOfTurn: turn,
     at: timers.at,
+    detach,
     crc32: fastestCrc32(),
     takeWorstLatenessMs: timers.takeWorst,
   };

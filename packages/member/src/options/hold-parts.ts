@@ -1,4 +1,4 @@
-import type { StateMachine } from '@quorate/interface';
+import type { Host, StateMachine } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
 import { emitWarning } from '../errors/emit-warning.ts';
 import { usage } from './member-addresses.ts';
@@ -12,7 +12,10 @@ const holders = new WeakMap<object, () => boolean>();
  * refuse a second member by themselves, because its failed start would close them under the first.
  */
 export async function holdingParts<Started>(
-  options: { readonly [Name in (typeof exclusive)[number]]?: object } & { readonly stateMachine?: StateMachine | undefined },
+  options: { readonly [Name in (typeof exclusive)[number]]?: object } & {
+    readonly stateMachine?: StateMachine | undefined;
+    readonly host: Host;
+  },
   start: () => Promise<Started>,
   replicaOf: (started: Started) => Replica,
 ): Promise<Started> {
@@ -35,7 +38,7 @@ export async function holdingParts<Started>(
   }
   for (const part of parts) holders.set(part, () => true);
   try {
-    const started = await start();
+    const started = await (options.host.detach?.(start) ?? start());
     const replica = replicaOf(started);
     for (const part of parts) holders.set(part, () => !['stopped', 'failed'].includes(replica.status().state));
     return started;

@@ -1,4 +1,5 @@
 import timers from 'node:timers';
+import { nodeHost } from '@quorate/host/node';
 import type { CertificateValidity, Transport } from '@quorate/interface';
 import type { CertificateStatus, Replica, ReplicaStatus } from '@quorate/replica';
 import { reportCertificates } from '@quorate/replica/internal';
@@ -24,7 +25,7 @@ export function watchCertificates(replica: Replica, use: string, list: ListCerti
   if (watch === undefined) {
     watch = reportCertificates(replica, (warn) => new CertificateWatch(warn));
     watches.set(replica, watch);
-    keepChecking(new WeakRef(replica));
+    nodeHost().detach?.(() => keepChecking(new WeakRef(replica)));
   }
   watch.add(use, list);
 }
