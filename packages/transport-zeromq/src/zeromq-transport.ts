@@ -1,6 +1,7 @@
 import { defaultLinkOptions, linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
 import { maxMessageBytes } from './message-filler.ts';
 import type { Network } from './network.ts';
+import { checkMainThread } from './sockets/check-thread.ts';
 import { CurveKeys, type CurveOptions } from './sockets/curve-keys.ts';
 import { zmqSockets } from './sockets/zmq-sockets.ts';
 import { ZeromqBinding } from './zeromq-binding.ts';
@@ -16,6 +17,11 @@ export interface ZeromqOptions extends LinkOptions {
   readonly idleMs: number;
   /** Encrypts all connections with CURVE, and refuses every peer whose key is not listed. Default: no CURVE. */
   readonly curve?: CurveOptions | undefined;
+  /**
+   * Allows the transport in a worker thread. If that thread throws or is terminated before `close` has completed, the native addon aborts
+   * the whole process. Default false.
+   */
+  readonly allowWorker?: boolean;
 }
 
 /** The defaults of {@link ZeromqOptions}. */
@@ -28,7 +34,8 @@ export type ZeromqTransport = LinkTransport;
  * Creates a ZeroMQ transport. A member passes its peer URL in `listen`; a native client omits `listen`. No port or connection is
  * opened before `start`, which is also where a port that cannot be opened is reported.
  *
- * Throws `E_USAGE` (outcome `not-applied`) if an option is out of range, and `E_CURVE` if a file in `curve` cannot be used.
+ * Throws `E_USAGE` (outcome `not-applied`) if an option is out of range or this is a worker thread, and `E_CURVE`
+ * if a file in `curve` cannot be used.
  *
  * @example
  * ```ts
@@ -36,17 +43,18 @@ export type ZeromqTransport = LinkTransport;
  * ```
  */
 export function zeromqTransport(options: Partial<ZeromqOptions> = {}): ZeromqTransport {
+  if (options?.allowWorker !== true) checkMainThread();
   const curve = options?.curve ?? undefined;
   const keys = curve === undefined ? undefined : new CurveKeys(curve);
   return zeromqTransportOn(
     ({ maxFrameBytes, connectTimeoutMs, crc32 }) =>
       zmqSockets({ messageBytes: maxMessageBytes(maxFrameBytes), handshakeMs: connectTimeoutMs, keys }, crc32),
-    typeof options === 'object' ? withoutCurve({ ...options }) : options,
+    typeof options === 'object' ? linkOptionsOf({ ...options }) : options,
     keys !== undefined,
   );
 }
 
-function withoutCurve({ curve: _curve, ...options }: Partial<ZeromqOptions>): Partial<LinkOptions> {
+function linkOptionsOf({ curve: _curve, allowWorker: _allowWorker, ...options }: Partial<ZeromqOptions>): Partial<LinkOptions> {
   return options;
 }
 
