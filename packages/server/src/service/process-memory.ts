@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import v8 from 'node:v8';
+import { resourceLimits } from 'node:worker_threads';
+import type { ResourceLimits } from 'node:worker_threads';
 
 /** The memory that a process may use before it is killed. */
 export interface ProcessMemory {
@@ -15,6 +17,8 @@ export interface MemorySources {
   readonly heapSizeLimit: number;
   /** `NODE_OPTIONS` and Node's arguments, in that order. */
   readonly nodeOptions: string;
+  /** The limits of a worker thread, which Node's options override. */
+  readonly resourceLimits?: ResourceLimits;
   /**
    * The result of `process.constrainedMemory()`. Without a limit it is undefined, 0, or close to 2^63 or 2^64, depending on the
    * versions of Node and cgroups.
@@ -29,19 +33,26 @@ export interface MemorySources {
 export function processMemory(): ProcessMemory {
   return memoryFrom({
     heapSizeLimit: v8.getHeapStatistics().heap_size_limit,
-    nodeOptions: [process.env['NODE_OPTIONS'] ?? '', ...process.execArgv].join(' '),
+    nodeOptions: nodeOptions(),
+    resourceLimits,
     constrainedBytes: process.constrainedMemory(),
     machineBytes: totalmem(),
     readFile: readOrEmpty,
   });
 }
 
+export function nodeOptions(): string {
+  return [process.env['NODE_OPTIONS'] ?? '', ...process.execArgv].join(' ');
+}
+
 export function memoryFrom(sources: MemorySources): ProcessMemory {
   const totalBytes = lowest([sources.machineBytes, sources.constrainedBytes ?? 0, ...cgroupLimits(sources.readFile)]);
-  // `--max-old-space-size` is used if it is set, because V8's heap limit includes the young generation (48 MiB or more), which
-  // holds no long-lived objects.
-  const oldSpaceMib = [...sources.nodeOptions.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/gu)].at(-1)?.[1] ?? 0;
-  return { heapBytes: lowest([sources.heapSizeLimit, Number(oldSpaceMib) * 2 ** 20, totalBytes]), totalBytes };
+  const { heapSizeLimit, resourceLimits: worker } = sources;
+  const flagMib = (flag: RegExp): number => Number([...sources.nodeOptions.matchAll(flag)].at(-1)?.[1] ?? 0);
+  // V8's heap limit includes the young generation, which has the size of three semi-spaces and holds no long-lived objects.
+  const youngMib = 3 * flagMib(/--max[-_]semi[-_]space[-_]size=(\d+)/gu) || (worker?.maxYoungGenerationSizeMb ?? 0);
+  const oldMib = flagMib(/--max[-_]old[-_]space[-_]size=(\d+)/gu) || (worker?.maxOldGenerationSizeMb ?? 0);
+  return { heapBytes: lowest([heapSizeLimit, heapSizeLimit - youngMib * 2 ** 20, oldMib * 2 ** 20, totalBytes]), totalBytes };
 }
 
 /**

@@ -50,3 +50,13 @@ it('reads the limits of this process', () => {
   expect(heapBytes).toBeGreaterThan(process.memoryUsage().heapUsed);
   expect(totalBytes).toBeLessThan(2 ** 50);
 });
+
+it.each([
+  ['of a worker', 256, '', 64],
+  ['of a worker whose limit an option overrides', 704, '--max-old-space-size=512', 512],
+  ['of a worker that is not shown such an option', 224, '', 32],
+  ['that an option has set', 128, '--max-semi-space-size=32', 32],
+])('leaves out the young generation %s', (_, limitMib, nodeOptions, heapMib) => {
+  const resourceLimits = { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 192 };
+  expect(mibOf({ heapSizeLimit: limitMib * mib, nodeOptions, resourceLimits })[0]).toBe(heapMib);
+});
