@@ -5,6 +5,7 @@ import type { ExitCode, Failure } from '@quorate/interface';
 const causes: readonly (readonly [pattern: RegExp, code: string, advice: string, exit: ExitCode])[] = [
   [/no space left|not enough space|quota exceeded/iu, 'E_DISK_FULL', 'Free space, then restart.', 74],
   [/too many open files/iu, 'E_DISK_FILES', 'Raise the limit on open files, then restart.', 74],
+  [/permission model|API has been restricted/iu, 'E_DISK_ACCESS', 'Run Node without --permission.', 78],
   [/permission denied|not permitted|read-only file|access is denied/iu, 'E_DISK_ACCESS', 'Let this user read and write it.', 74],
   [/while lock file|lock hold by|create lock file/iu, 'E_DATA_LOCKED', 'Stop the process that uses it.', 78],
   [/^(?:ENOENT|ENOTDIR|EEXIST)/u, 'E_DATA_DIR', 'Correct the path.', 78],

@@ -6,6 +6,7 @@ import { advice, textOf } from '@quorate/interface/internal';
 import type { LinkBounds, ReplicaOptions } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';
+import { nodeOptions } from '../service/process-memory.ts';
 
 type Timing = Pick<MemberFlags, 'heartbeatMs' | 'electionTimeoutMs' | 'lease'>;
 
@@ -108,6 +109,13 @@ export async function loadTransport(name: string, options: TransportOptions): Pr
   if (load === undefined) {
     return failure('E_TRANSPORT', `unknown transport "${name}". Use one of: ${transportNames.join(', ')}.`, 78);
   }
+  // Node 20 also reports the failed import of an addon as an uncaught exception, so it must not be tried.
+  if (name === 'zeromq' && 'permission' in process && !nodeOptions().includes('--allow-addons'))
+    return failure(
+      'E_TRANSPORT',
+      "Node's permission model denies the addon of zeromq. Use TCP, or run Node without --permission.",
+      78,
+    );
   try {
     return await load(options);
   } catch (error) {

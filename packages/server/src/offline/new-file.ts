@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { accessSync, constants, existsSync, promises as files, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { CommandError } from './command-error.ts';
 import { onInterruption } from './interruption.ts';
 
@@ -13,6 +13,14 @@ export async function withNewFile<T>(
   path: string,
   fill: (save: (chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>) => Promise<void>, partial: string) => Promise<T>,
 ): Promise<T> {
+  const { permission } = process as Partial<NodeJS.Process>;
+  const folder = resolve(dirname(path));
+  if (permission?.has('fs.read', folder) === false || permission?.has('fs.write', resolve(path)) === false)
+    throw new CommandError(
+      'E_BACKUP_FILE',
+      `Node denies access to ${folder}. Add it to --allow-fs-read and --allow-fs-write.`,
+      74,
+    );
   refuseExisting(path);
   accessSync(dirname(path), constants.W_OK);
   const partial = `${path}.${randomBytes(4).toString('hex')}.part`;

@@ -52,6 +52,8 @@ export function markDirectory(directory: string, module: string): void {
 /** Returns the `module` with which a directory was marked, or undefined if it has no mark. */
 export function markOf(directory: string): string | undefined {
   const path = join(directory, markerName);
+  // Node would throw here without naming the path. The storage reports that it cannot read the directory.
+  if ((process as Partial<NodeJS.Process>).permission?.has('fs.read', resolve(directory)) === false) return undefined;
   return existsSync(path) ? readFileSync(path, 'utf8').trim() : undefined;
 }
 

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 
@@ -14,6 +15,11 @@ const mappings: Readonly<Record<string, ErrorMapping>> = {
   EISDIR: { code: 'E_DISK_TYPE', advice: 'Correct the path.', exit: 78 },
   EACCES: { code: 'E_DISK_ACCESS', advice: 'Give this user permission to read and write it.', exit: 74 },
   EPERM: { code: 'E_DISK_ACCESS', advice: 'Give this user permission to read and write it.', exit: 74 },
+  ERR_ACCESS_DENIED: {
+    code: 'E_DISK_ACCESS',
+    advice: "Node's permission model denies this, and has no flag that allows syncing files. Run Node without --permission.",
+    exit: 78,
+  },
   EROFS: { code: 'E_DISK_ACCESS', advice: 'Mount the file system read-write.', exit: 74 },
   ENOSPC: { code: 'E_DISK_FULL', advice: 'Free space, then restart.', exit: 74 },
   EDQUOT: { code: 'E_DISK_FULL', advice: 'Free space, then restart.', exit: 74 },
@@ -31,4 +37,10 @@ export function diskFailure(
 ): Failure {
   const { code, advice, exit } = mappings[error.code ?? ''] ?? otherwise;
   return failure(code, `cannot ${operation} ${path} (got ${error.code ?? error.message}). ${advice}`, exit);
+}
+
+/** Returns a failure if Node's permission model bars this path. Node would throw that error instead of passing it to the callback. */
+export function deniedAccess(operation: string, path: string, scope: 'fs.read' | 'fs.write'): Failure | undefined {
+  if ((process as Partial<NodeJS.Process>).permission?.has(scope, resolve(path)) !== false) return undefined;
+  return diskFailure(operation, path, { code: 'ERR_ACCESS_DENIED', message: '' });
 }

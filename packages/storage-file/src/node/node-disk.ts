@@ -9,7 +9,7 @@ import { DirectFile, readDirect } from './direct-file.ts';
 import { DirectoryNames } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { DirectoryLock } from './directory-lock.ts';
-import { diskFailure } from './disk-failures.ts';
+import { deniedAccess, diskFailure } from './disk-failures.ts';
 import { resolveSyncLimits, warnOfUnknown } from './disk-options.ts';
 import { defaultLeaseLimits } from './lock-lease.ts';
 import type { Lease } from './lock-lease.ts';
@@ -91,6 +91,8 @@ class NodeDisk implements Disk {
   }
 
   open(name: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void): void {
+    const denied = deniedAccess('open', name, mode === 'read' ? 'fs.read' : 'fs.write');
+    if (denied !== undefined) return done(denied);
     const flags = mode === 'read' ? 'r' : mode === 'write' ? 'r+' : 'wx+';
     const lease = this.#leaseOf(name);
     const open = (): void =>
@@ -223,6 +225,8 @@ class NodeDisk implements Disk {
   }
 
   syncDirectory(name: string, done: Done): void {
+    const denied = deniedAccess('sync', name, 'fs.read');
+    if (denied !== undefined) return done(denied);
     this.#names.sync(name, (error) => done(error ? diskFailure(error.syscall ?? 'fsync', name, error) : undefined));
   }
 
@@ -278,10 +282,14 @@ class NodeDisk implements Disk {
   }
 
   list(name: string, done: (names: readonly string[] | Failure) => void): void {
+    const denied = deniedAccess('list', name, 'fs.read');
+    if (denied !== undefined) return done(denied);
     this.#descriptors.list(name, (error, names) => done(error ? diskFailure('list', name, error) : names));
   }
 
   makeDirectory(name: string, done: Done): void {
+    const denied = deniedAccess('create directory', name, 'fs.write') ?? deniedAccess('stat', name, 'fs.read');
+    if (denied !== undefined) return done(denied);
     this.#names.make(name, (error) => {
       if (error) return done(diskFailure('create directory', name, error));
       fs.stat(name, (statError, stats) => {
