@@ -1,6 +1,7 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { closeTimeoutMs } from './options/close-timeout.ts';
 export { certificateSamples, diskSamples, memorySamples } from './resource-samples.ts';
+export { memberSamples } from './member-samples.ts';
 export { withRepairAdvice } from './repair/repair-options.ts';
 export { changeSamples, repairSamples } from './repair/repair-samples.ts';
 export type { SelfRepair } from './repair/self-repair.ts';

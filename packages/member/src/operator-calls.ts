@@ -5,6 +5,8 @@ import { toPromise } from '@quorate/replica';
 import type { CallOptions, MemberContact, PeerStatus, Replica, ReplicaHooks, SnapshotInfo } from '@quorate/replica';
 import { orThrow } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';
+import { memberSamples } from './member-samples.ts';
+import { createMetrics } from './metrics.ts';
 import { callOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 import { whenReady } from './when-ready.ts';
 
@@ -16,6 +18,8 @@ export interface OperatorCalls {
    * rejects sooner if the settings of the members rule out a quorum, and with the member's own error if that has failed.
    */
   ready(options?: CallOptions): Promise<void>;
+  /** Returns this member's metrics in the Prometheus text format (`text/plain; version=0.0.4`), under the names that the services use. */
+  metrics(): string;
   /** Returns the leader, which may be this member, with its client URL. Undefined while no working leader is known. */
   leader(): MemberContact | undefined;
   /**
@@ -68,7 +72,10 @@ export function operatorCalls(
   const hooks = replica.hooks as Required<ReplicaHooks>;
   const deadlineMs = (call: string, options: CallOptions | undefined, defaultMs: number): number =>
     host.monotonicMs() + (warnOfUnknown(call, options)?.timeoutMs ?? defaultMs);
+  const metrics = createMetrics();
+  metrics.collect(memberSamples(replica, host.wallMs() - host.monotonicMs()));
   return {
+    metrics: metrics.render,
     ready: (options) =>
       whenReady(replica, host, electionTimeoutMs, options).catch((error: unknown) => {
         orThrow(failureOf());

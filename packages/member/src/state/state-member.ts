@@ -108,6 +108,7 @@ export function stateMemberOf(
     whileLeader: (task, options) => member.whileLeader(withExecute(task, execute), options),
     ready: (options) => member.ready(options),
     status: () => member.status(),
+    metrics: () => member.metrics(),
     leader: () => member.leader(),
     peers: (options) => member.peers(options),
     snapshot: (options) => member.snapshot(options),

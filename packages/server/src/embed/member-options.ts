@@ -50,6 +50,11 @@ export interface MemberOptions<M> extends Omit<portable.MemberOptions<M>, 'core'
   readonly clientTls?: TlsOptions;
   /** The clock, timers and random source. Default `nodeHost()`. */
   readonly host?: Host;
+  /**
+   * If false, no flag of V8 is set and no garbage collection is requested. Large commands then cost more CPU time and memory, garbage counts
+   * against a state machine without `memoryUse`, and a received snapshot is not checked against the free memory. Default true.
+   */
+  readonly forceCollections?: boolean;
 }
 
 /** The options of {@link openMember} for a member whose state is plain data (`state`) instead of a state machine. */
@@ -109,6 +114,7 @@ const peerRules = {
   durable: partRule('durable'),
   pure: partRule('pure'),
   directory: { words: 'a path', accepts: (value) => typeof value === 'string' && value !== '' },
+  forceCollections: { oneOf: [true, false] },
   listenUrl: { type: 'string' },
   peerTls: filesRule('certFile', 'keyFile', 'trustedCaFile'),
   peerCurve: filesRule('keyFile', 'trustedKeysFile'),

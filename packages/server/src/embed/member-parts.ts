@@ -47,7 +47,7 @@ export async function peerPartsOf(options: PartOptions, host: Host): Promise<{ p
   const urlRules = urlRulesFor(options, own === undefined ? undefined : transport);
   if (listenUrl !== undefined) peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules);
   const joinTransport = typeof given === 'object' ? undefined : () => create([]);
-  const platform = { checks: nodeChecks, urlRules, joinTransport, memory: processMemorySource() };
+  const platform = { checks: nodeChecks, urlRules, joinTransport, memory: processMemorySource(options.forceCollections) };
   return { parts: { core, transport, ...(codec && { codec }) }, platform };
 }
 

@@ -10,6 +10,7 @@ import type { BackupOptions } from '../backup/backup-stream.ts';
 import { saveBackup } from '../backup/embedded-backups.ts';
 import { builtInTargets, loadStorage } from '../bootstrap/load-parts.ts';
 import { watchTransports } from '../observability/certificate-watch.ts';
+import { withProcessMetrics } from '../observability/process-metrics.ts';
 import { checkJoinAuthority } from './join-authority.ts';
 import { resolveServerOptions } from './member-options.ts';
 import type { MemberOptions, StateMemberOptions, WithParts } from './member-options.ts';
@@ -25,11 +26,19 @@ export interface Member extends portable.Member {
    * read it. Rejects with `E_BACKUP_FILE` if the file exists or cannot be written, and with `E_TIMEOUT` without a majority.
    */
   backup(target: string | Writable, options?: BackupOptions): Promise<BackupInfo>;
+  /**
+   * Returns the metrics of this member and its process in the Prometheus text format (`text/plain; version=0.0.4`). With `process: false`, it
+   * leaves out those that begin with `process_` or `nodejs_`, for a program that reports them itself.
+   */
+  metrics(options?: { readonly process?: boolean }): string;
 }
 
 /** A running member with a plain-data state: the one of `@quorate/member`, with `backup`. */
 export interface StateMember<State, Command, Reply, Event extends object = object>
-  extends portable.StateMember<State, Command, Reply, Event>, Pick<Member, 'backup'> {}
+  extends portable.StateMember<State, Command, Reply, Event>, Pick<Member, 'backup'> {
+  /** Returns the metrics of this member and its process, as {@link Member.metrics} describes. */
+  metrics(options?: { readonly process?: boolean }): string;
+}
 
 /** The type of the member of a state, as in `MemberOf<typeof counter>`. */
 export type MemberOf<Definition> =
@@ -77,7 +86,7 @@ export async function openMember(given: object): Promise<object> {
   const { electionTimeoutMs = defaultElectionTimeoutMs } = all.core;
   const protocols = builtInTargets({ electionTimeoutMs, heartbeatMs: electionTimeoutMs / 10 });
   // A node gets no such collections, because its records cause enough of them.
-  const memory = platform.memory && { ...platform.memory, noteApplied };
+  const memory = platform.memory && { ...platform.memory, ...(options.forceCollections !== false && { noteApplied }) };
   const { member, replica } = await holdingParts(
     all,
     () => startMember(all, { ...platform, protocols, memory }),
@@ -87,5 +96,5 @@ export async function openMember(given: object): Promise<object> {
   watchTransports(replica, all);
   const timeoutMs = scaledWaitMs(defaultReplicaLimits.requestTimeoutMs, all.core.electionTimeoutMs);
   const backup: Member['backup'] = (target, backupOptions) => saveBackup(replica, host, target, backupOptions, timeoutMs);
-  return Object.assign(member, { backup });
+  return Object.assign(member, { backup, metrics: withProcessMetrics(member, host) });
 }

@@ -11,12 +11,13 @@ import type { VerifiedBackup } from '../backup/embedded-backups.ts';
 import type { SpaceBackupOptions, SpaceRestoreOptions } from '../backup/node-backups.ts';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import { watchTransports } from '../observability/certificate-watch.ts';
+import { withProcessMetrics } from '../observability/process-metrics.ts';
 import { platformRules } from './member-options.ts';
 import type { MemberOptions, WithParts } from './member-options.ts';
 import { peerPartsOf } from './member-parts.ts';
 import { markOrClose, storageOf } from './member-storage.ts';
 
-type AsForMembers = 'core' | 'directory' | 'transport' | 'listenUrl' | 'peerTls' | 'peerCurve' | 'host';
+type AsForMembers = 'core' | 'directory' | 'transport' | 'listenUrl' | 'peerTls' | 'peerCurve' | 'host' | 'forceCollections';
 
 /** The options of {@link openNode}. Only `name`, `members`, and `machines` or `records` are required. Those that a member has too mean the same here. */
 export interface NodeOptions<Kinds extends portable.Machines, M = never, Records extends RecordKinds = RecordKinds>
@@ -38,6 +39,11 @@ export interface GroupNode<
   Kinds extends portable.Machines = portable.Machines,
   Records extends RecordKinds = RecordKinds,
 > extends ShardNode<Records, Kinds> {
+  /**
+   * Returns the metrics of this node and its process in the Prometheus text format (`text/plain; version=0.0.4`). With `process: false`, it
+   * leaves out those that begin with `process_` or `nodejs_`, for a program that reports them itself.
+   */
+  metrics(options?: { readonly process?: boolean }): string;
   /**
    * Writes a backup of one group to a new file, or to a stream that it then ends, while the group keeps running. This node needs no
    * replica of it. The file appears only once it is complete and synced, and has the format of a member's backup, so `verifyBackup` and
@@ -114,5 +120,5 @@ export async function openNode<Kinds extends portable.Machines, M = never, Recor
     backupSpaces: (target, options) => backupSpaces(shards, target, options),
     restoreSpaces: (path, options) => restoreSpaces(shards, path, options),
   };
-  return Object.assign(node, backups) as unknown as GroupNode<Kinds, Records>;
+  return Object.assign(node, backups, { metrics: withProcessMetrics(node, host) }) as unknown as GroupNode<Kinds, Records>;
 }

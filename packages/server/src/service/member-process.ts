@@ -8,7 +8,7 @@ import { limitMemory, memoryGateOf } from '@quorate/replica/internal';
 import type { RepairCheck } from '@quorate/replica/internal';
 import { createMetrics } from '@quorate/member/assembly';
 import type { IdentityRequest, MemberIdentity } from '@quorate/member/assembly';
-import { MemberStart, protocolsOf, withRepairAdvice } from '@quorate/member/internal';
+import { memberSamples, MemberStart, protocolsOf, withRepairAdvice } from '@quorate/member/internal';
 import type { SelfRepair } from '@quorate/member/internal';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { builtInTargets, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
@@ -22,7 +22,7 @@ import { logEvent } from '../observability/log-event.ts';
 import type { Logger } from '../observability/logger.ts';
 import { memberLimits } from './member-limits.ts';
 import { processMemory } from './process-memory.ts';
-import { memberSamples, processSamples } from '../observability/member-metrics.ts';
+import { processSamples } from '../observability/process-metrics.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { openMetricsListener } from '../observability/metrics-listener.ts';
 import { watchServiceCertificates } from '../observability/service-certificates.ts';
@@ -227,7 +227,7 @@ class MemberProcess {
       host: this.#host,
       onEvent: this.#event,
     });
-    context.metrics.collect(memberSamples(replica));
+    context.metrics.collect(memberSamples(replica, performance.timeOrigin));
     return {
       context,
       replica,

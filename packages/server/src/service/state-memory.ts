@@ -30,9 +30,11 @@ export function stateLimit(memory: ProcessMemory): MemoryUse {
 }
 
 /** Describes this process to a member or a node. Deno and Bun only imitate V8's statistics, so they get no limit. */
-export function processMemorySource(): MemorySource | undefined {
+export function processMemorySource(forcesCollections = true): MemorySource | undefined {
   if ('deno' in process.versions || 'bun' in process.versions) return undefined;
   const memory = processMemory();
+  // The capacity is left out, because garbage would count against it and stop a member whose snapshot fits.
+  if (!forcesCollections) return { limit: stateLimit(memory), allocated, collectGarbage() {} };
   const capacity = {
     heapBytes: Math.max(usableHeapShare * memory.heapBytes - retainedBytes.heap, mib),
     totalBytes: Math.max(memory.totalBytes - idleBytes.total / 2, memory.totalBytes / 2),

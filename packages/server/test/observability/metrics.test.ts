@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { processSamples } from '../../src/observability/member-metrics.ts';
+import { processSamples } from '../../src/observability/process-metrics.ts';
 import { createMetrics } from '@quorate/member/assembly';
 import { nodeHost } from '@quorate/host/node';
 

@@ -1,46 +1,16 @@
 import { reportedMethods } from '@quorate/interface';
 import { memberName } from '@quorate/replica';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
-import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
-import type { NodeHost } from '@quorate/host/node';
-import {
-  certificateSamples,
-  changeSamples,
-  diskSamples,
-  engineSamples,
-  memorySamples,
-  repairSamples,
-} from '@quorate/member/internal';
-import { processMemory } from '../service/process-memory.ts';
+import { engineSamples } from './engine/engine-samples.ts';
+import type { MetricLabels, MetricSample } from './metrics.ts';
+import { changeSamples, repairSamples } from './repair/repair-samples.ts';
+import { certificateSamples, diskSamples, memorySamples } from './resource-samples.ts';
 
 /** The journal statistics that only increase. Each is exported as a `_total` counter, and also under its released gauge name. */
 const journalCounters: ReadonlySet<string> = new Set(['batches', 'syncs', 'bytes', 'segmentWaits', 'tornBatches', 'rewrites']);
 
-/** Returns a collector of process metrics: memory, CPU time and event-loop lag. */
-export function processSamples(host: NodeHost): () => Iterable<MetricSample> {
-  const startedSeconds = Math.round((host.wallMs() - process.uptime() * 1000) / 1000);
-  const memory = processMemory();
-  return () => {
-    const { user, system } = process.cpuUsage();
-    const { rss, heapUsed } = process.memoryUsage();
-    return [
-      gauge('process_resident_memory_bytes', 'Resident memory.', rss),
-      gauge('nodejs_heap_used_bytes', 'JavaScript heap in use.', heapUsed),
-      gauge(
-        'quorate_memory_limit_bytes',
-        'Memory limit of the cgroup, or the memory of the machine if there is none.',
-        memory.totalBytes,
-      ),
-      gauge('quorate_heap_limit_bytes', 'The limit of the JavaScript heap.', memory.heapBytes),
-      counter('process_cpu_seconds_total', 'User and system processor time.', (user + system) / 1e6),
-      gauge('process_start_time_seconds', 'Start time of the process since the Unix epoch.', startedSeconds),
-      gauge('nodejs_eventloop_lag_seconds', 'Longest delay of a timer since the last scrape.', host.takeWorstLatenessMs() / 1000),
-    ];
-  };
-}
-
-/** Returns a collector of member metrics: role, log indexes, queues, journal, links and counters. */
-export function memberSamples(replica: Replica): () => Iterable<MetricSample> {
+/** Returns a collector of member metrics: role, log indexes, queues, journal, links and counters. `originMs` is the wall time of monotonic 0. */
+export function memberSamples(replica: Replica, originMs: number): () => Iterable<MetricSample> {
   return () => {
     const status = replica.status();
     return [
@@ -56,7 +26,7 @@ export function memberSamples(replica: Replica): () => Iterable<MetricSample> {
       ...linkSamples(status),
       ...messageSamples(status),
       ...readSamples(status),
-      ...leadershipSamples(status),
+      ...leadershipSamples(status, originMs),
       ...counts(status),
     ];
   };
@@ -162,11 +132,11 @@ function* messageSamples({ messagesOut }: ReplicaStatus): Iterable<MetricSample>
  * Reports when this leader reached each stage of its election. The times count from the Unix epoch, because scrapes may be late
  * and the monotonic clocks of processes differ.
  */
-function* leadershipSamples({ role }: ReplicaStatus): Iterable<MetricSample> {
+function* leadershipSamples({ role }: ReplicaStatus, originMs: number): Iterable<MetricSample> {
   if (role?.role !== 'leader') return;
   const { suspectedAt, electedAt, readyAt } = role;
   for (const [stage, atMs] of Object.entries({ suspected: suspectedAt, elected: electedAt, ready: readyAt })) {
-    const seconds = atMs === 0 ? Number.NaN : (performance.timeOrigin + atMs) / 1000;
+    const seconds = atMs === 0 ? Number.NaN : (originMs + atMs) / 1000;
     yield gauge(
       'quorate_leadership_timestamp_seconds',
       'When this leader reached each stage of its election, since the Unix epoch.',

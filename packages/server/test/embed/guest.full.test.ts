@@ -1,0 +1,76 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test } from 'vitest';
+import { freePorts } from '../fixtures/member.ts';
+
+const built = (name: string): string => JSON.stringify(new URL(`../../../${name}/dist/index.js`, import.meta.url));
+
+/** Runs a program in an empty folder, and returns the lines that it prints. */
+async function run(body: string, flagsFor = (_folder: string): string[] => []): Promise<string[]> {
+  const cwd = mkdtempSync(join(tmpdir(), 'guest-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const [port] = await freePorts(1);
+  const head = `const state = { name: 'notes', initial: {}, apply() {} };
+    const options = { name: 'n1', members: { n1: 'tcp://127.0.0.1:${port}' }, storage: 'memory', state };
+    const open = async (more) => (await import(${built('server')})).openMember({ ...options, ...more });
+    const attempt = (more) => open(more).then((member) => member.close(), (error) => error.message).then((text = 'ok') => console.log(text));`;
+  writeFileSync(join(cwd, 'program.mjs'), head + body);
+  const { stdout } = await promisify(execFile)(process.execPath, [...flagsFor(cwd), 'program.mjs'], { cwd });
+  return stdout.trim().split('\n');
+}
+
+test('a member in a worker takes the limit of the old generation, and ZeroMQ only on request', async () => {
+  const lines = await run(`import { isMainThread, Worker } from 'node:worker_threads';
+    if (isMainThread) new Worker('./program.mjs', { resourceLimits: { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 192 } });
+    else {
+      const member = await open();
+      console.log(/^quorate_heap_limit_bytes (.*)/m.exec(member.metrics())[1]);
+      await member.close();
+      await attempt({ transport: 'zeromq' });
+      const { zeromqTransport } = await import(${built('transport-zeromq')});
+      await attempt({ transport: zeromqTransport({ listen: [options.members.n1], allowWorker: true }) });
+    }`);
+  expect(lines).toEqual([String(64 * 2 ** 20), expect.stringMatching(/^E_USAGE: .*worker thread/u), 'ok']);
+});
+
+test('forceCollections: false leaves the flags of V8 alone', async () => {
+  const lines = await run(`import v8 from 'node:v8';
+    v8.setFlagsFromString = (flag) => console.log(flag);
+    for (const forceCollections of [false, true]) {
+      const member = await open({ forceCollections });
+      for (let i = 0; i < 6; i++) await member.execute('x'.repeat(500_000));
+      await member.close();
+      console.log('closed');
+    }`);
+  expect(lines).toEqual(['closed', '--expose-gc', '--no-expose-gc', 'closed']);
+});
+
+test("what Node's permission model denies is reported as that", async () => {
+  const known = (...flags: string[]): string[] =>
+    flags.filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)).slice(0, 1);
+  const [isSyncDenied, ...lines] = await run(
+    `import fs from 'node:fs';
+    console.log(await new Promise((resolve) => fs.fsync(1, (error) => resolve(String(error?.code === 'ERR_ACCESS_DENIED')))));
+    await attempt({ storage: 'file', directory: process.cwd() + '/allowed' });
+    await attempt({ storage: 'file', directory: 'denied' });
+    await attempt({ transport: 'zeromq' });
+    const member = await open();
+    await member.backup('backup').catch((error) => console.log(error.message));
+    await member.close();`,
+    (folder) => [
+      ...known('--permission', '--experimental-permission'),
+      ...known('--allow-net'),
+      '--allow-fs-read=*',
+      `--allow-fs-write=${folder}/allowed*`,
+    ],
+  );
+  const denied = /^E_DISK_ACCESS: .*without --permission/u;
+  // Older releases of Node allow syncs.
+  if (isSyncDenied === 'true') expect(lines[0]).toMatch(denied);
+  expect(lines[1]).toMatch(denied);
+  expect(lines[2]).toMatch(/^E_TRANSPORT: .*without --permission/u);
+  expect(lines[3]).toMatch(/^E_BACKUP_FILE: .*--allow-fs-write/u);
+});
