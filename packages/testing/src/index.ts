@@ -7,6 +7,7 @@
 // A cluster in virtual time.
 export { testCluster } from './cluster/test-cluster.ts';
 export type { MachineTestCluster, MemberName, Named, StateTestCluster, TestCluster } from './cluster/cluster-types.ts';
+export type { DeployLoad } from './deploy/deploy-options.ts';
 export type { StateMachineFactory } from './engines/machine-factory.ts';
 export type { TestClusterOptions, TestMemberOptions } from './cluster/options.ts';
 

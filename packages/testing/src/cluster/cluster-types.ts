@@ -1,5 +1,6 @@
 import type { Client, ReadOptions } from '@quorate/client';
 import type { Closable, ConnectOptions, Member, QueryCalls, StateClient, StateDefinition, StateMember } from '@quorate/member';
+import type { DeployLoad } from '../deploy/deploy-options.ts';
 import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import type { TestMemberOptions } from './options.ts';
 
@@ -75,7 +76,23 @@ export type StateTestCluster<
   StateClient<State, Command, Reply, Event> & QueryCalls<Q, ReadOptions>,
   MemberName<Size>,
   Omit<TestMemberOptions, 'core' | 'codec'> & { readonly state?: StateDefinition<object, unknown, unknown> }
->;
+> & {
+  /**
+   * Restarts the members in turn with `state`, under load, and resolves once its version is active and serves. The first member crashes, so
+   * that the new code replays its log. All members must be up. Rejects with `E_STATE_MACHINE` if the new code gives an old command another
+   * state, reply or events, if members differ, or if `upgrade` fails; and with the error of a member that stops or cannot start.
+   *
+   * @example
+   * ```ts
+   * await cluster.deploy({ state: next, command: (random) => ({ type: 'add', amount: random.integer(1, 9) }) });
+   * ```
+   */
+  deploy<NewState extends object, NewCommand, NewReply, NewEvent extends object = object>(
+    options: { readonly state: StateDefinition<NewState, NewCommand, NewReply, NewEvent> } & NoInfer<
+      DeployLoad<Command | NewCommand, Reply | NewReply>
+    >,
+  ): Promise<void>;
+};
 
 /** A test cluster with a state machine. */
 export type MachineTestCluster<Size extends number = 3, Opened = unknown> = TestCluster<
@@ -83,4 +100,9 @@ export type MachineTestCluster<Size extends number = 3, Opened = unknown> = Test
   Client & Closable,
   MemberName<Size>,
   Omit<TestMemberOptions, 'core' | 'codec'> & { readonly stateMachine?: StateMachineFactory }
->;
+> & {
+  /** Rolls a new state machine through the cluster, as a {@link StateTestCluster} does. It compares the members' answers to `query`. */
+  deploy(
+    options: { readonly stateMachine: StateMachineFactory; readonly query: Uint8Array } & DeployLoad<Uint8Array, Uint8Array>,
+  ): Promise<void>;
+};

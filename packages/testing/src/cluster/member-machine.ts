@@ -1,8 +1,8 @@
-import type { CoreKind, Failure } from '@quorate/interface';
+import type { CoreKind, Failure, Host } from '@quorate/interface';
 import type { Member, MemberOptions } from '@quorate/member';
-import { hostsWithFaults } from '@quorate/member/internal';
+import { hostsWithFaults, processWarnings } from '@quorate/member/internal';
 import { raft } from '@quorate/raft';
-import type { ReplicaStatus } from '@quorate/replica';
+import type { ReplicaEvent, ReplicaStatus } from '@quorate/replica';
 import type { SimMachines } from '@quorate/simulator';
 import type { TimeDriver } from '@quorate/simulator/internal';
 import { fileStorage } from '@quorate/storage-file';
@@ -32,6 +32,8 @@ const peerUrlOf = (name: string): string => `sim://${name}`;
 export class MemberMachine {
   readonly name: string;
   readonly number: number;
+  /** Set during a deploy, which reports the latest error in the log itself, and causes warnings on purpose. */
+  deploy: { lastError?: string } | undefined;
   readonly #context: ClusterContext;
   #options: GivenMemberOptions;
   #running: RunningProgram | undefined;
@@ -43,6 +45,10 @@ export class MemberMachine {
     this.number = context.names.indexOf(name) + 1;
     this.#context = context;
     this.#options = options;
+  }
+
+  get state(): GivenMemberOptions['state'] {
+    return this.#options.state;
   }
 
   /** Undefined while the member is down or starting. */
@@ -100,7 +106,7 @@ export class MemberMachine {
       const options = {
         ...others,
         ...(stateMachine && { stateMachine: engines.track(name, createFor(stateMachine, name)) }),
-        ...(onEvent && { onEvent: (event) => onEvent(event, name) }),
+        ...((onEvent ?? this.deploy) && { onEvent: this.#eventHandler(onEvent, boot.host) }),
         name,
         members: Object.fromEntries(names.map((each) => [each, peerUrlOf(each)])),
         core: core as CoreKind<never>,
@@ -116,5 +122,14 @@ export class MemberMachine {
       throw error;
     }
     onStart(this.#member);
+  }
+
+  #eventHandler(onEvent: GivenMemberOptions['onEvent'], host: Host): (event: ReplicaEvent) => void {
+    const warn = processWarnings(host);
+    return (event) => {
+      if (this.deploy !== undefined && event.type === 'log' && event.level === 'error') this.deploy.lastError = event.text;
+      if (onEvent !== undefined) onEvent(event, this.name);
+      else if (this.deploy === undefined) warn(event);
+    };
   }
 }

@@ -2,10 +2,13 @@ import { crc32 } from '@quorate/interface';
 import { connect } from '@quorate/member';
 import type { ConnectOptions, Member, Queries, QueryCalls, StateDefinition, StateMember } from '@quorate/member';
 import { closable } from '@quorate/member/assembly';
-import { createMachines } from '@quorate/simulator';
+import { createMachines, createRandomSource, drawKinds } from '@quorate/simulator';
 import { TimeDriver } from '@quorate/simulator/internal';
+import { RollingDeploy } from '../deploy/rolling-deploy.ts';
 import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import { RealEngines } from '../engines/real-engines.ts';
+import { randomOf } from '../fuzz/random.ts';
+import type { Random } from '../fuzz/random.ts';
 import { ClusterControls } from './cluster-controls.ts';
 import type { MachineTestCluster, MemberName, Named, StateTestCluster, TestCluster } from './cluster-types.ts';
 import { clientUrlOf, MemberMachine } from './member-machine.ts';
@@ -58,7 +61,7 @@ export async function testCluster(options: object): Promise<object> {
   const { controls } = cluster;
   await controls.start((member) => member.start());
   const members = Object.fromEntries(controls.all.map((member) => [member.name, member.handle()]));
-  return closable({
+  const calls = {
     members,
     ...controls.calls(),
     leader: async (limit) => members[(await cluster.leader(limit?.timeoutMs)).name] as Named<Member>,
@@ -67,7 +70,8 @@ export async function testCluster(options: object): Promise<object> {
       return controls.find(member).start(changes);
     },
     connect: (given) => cluster.connect(given),
-  } satisfies Omit<TestCluster<Member, object, string, GivenMemberOptions>, typeof Symbol.asyncDispose>);
+  } satisfies Omit<TestCluster<Member, object, string, GivenMemberOptions>, typeof Symbol.asyncDispose>;
+  return closable({ ...calls, deploy: async (given: object) => new RollingDeploy(controls, given, cluster.random).run() });
 }
 
 /** The machines of clients are numbered above those of members. */
@@ -75,6 +79,7 @@ const firstClientMachine = 100;
 
 class Cluster {
   readonly controls: ClusterControls<MemberMachine>;
+  readonly random: Random;
   readonly #context: ClusterContext;
   readonly #usesBytes: boolean;
 
@@ -88,6 +93,7 @@ class Cluster {
     this.controls = new ClusterControls('member', machines, driver, engines);
     this.#context = { machines, driver, engines, names, onStart, open, failed };
     this.controls.all.push(...names.map((name) => new MemberMachine(name, this.#context, shared)));
+    this.random = randomOf(createRandomSource(seed).stream(drawKinds.workload, 0));
     this.#usesBytes = shared.state === undefined;
   }
 

@@ -52,7 +52,7 @@ export interface FuzzProtocol {
  * No value has this type. It makes TypeScript keep the literal in `() => ({ type: 'pop' })`, which it checks before it has inferred
  * the commands, and would otherwise widen to `string`.
  */
-interface KeepLiterals {
+export interface KeepLiterals {
   readonly [field: string]: '' | 0;
   readonly '~never': never;
 }
