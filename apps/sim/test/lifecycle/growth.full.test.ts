@@ -42,9 +42,9 @@ async function measure(cluster: DirectedCluster): Promise<Record<string, number>
     // The snapshots of members hold the list, which does grow.
     directory: cluster.setup.onNodes ? bytesOf(/^snapshots/u) : 0,
     messages: counters.bytes - before,
-    // A service makes a member's series from the fields of its status.
+    // A member's series are made from the fields of its status.
     series: cluster.running.flatMap(({ program: { handle } }) =>
-      'metrics' in handle ? handle.metrics().match(/^\w/gmu) : JSON.stringify(handle.status()).match(/":/gu),
+      'listNodes' in handle ? handle.metrics().match(/^\w/gmu) : JSON.stringify(handle.status()).match(/":/gu),
     ).length,
   };
 }

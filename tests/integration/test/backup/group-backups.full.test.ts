@@ -99,9 +99,9 @@ test("a node restores a member's backup, and refuses bad files without creating 
   // These exist only with an engine, or during a change of the members.
   const conditional = /^quorate_node_(?:database_|engine_(?:damaged|free_bytes|pressure|wait_seconds)|pending_change_)/u;
   const documented = readFileSync(new URL('../../../../docs/reference/metrics.md', import.meta.url), 'utf8').match(
-    /(?<=`)quorate_(?:node|state_memory)_\w+(?=`)/gu,
+    /(?<=`)quorate_(?:node|state_memory|memory_limit|heap_limit)_\w+(?=`)/gu,
   );
-  expect(new Set(node.metrics().match(/(?<=^# TYPE )\S+/gmu))).toEqual(
+  expect(new Set(node.metrics({ process: false }).match(/(?<=^# TYPE )\S+/gmu))).toEqual(
     new Set(documented?.filter((name) => !conditional.test(name))),
   );
 });

@@ -32,7 +32,7 @@ for (const { name, nodeFlags, ...resource } of resources)
       const { usedBytes, limitBytes } = (await json(member, 'GET /status.json')).memory;
       expect(limitBytes).toBeLessThan(resource.capacityBytes);
       expect(usedBytes).toBeGreaterThan(limitBytes / 2);
-      // An embedded member has a status, but no metrics.
+      // The program with an embedded member has no route for metrics.
       if (cell.subject !== embeddedMember)
         expect(await text(member, 'GET /metrics')).toContain(`quorate_state_memory_limit_bytes ${limitBytes}`);
 

@@ -197,6 +197,7 @@ const ofMembers = {
   transfer: [1],
   transferLeadership: ['b', soon],
   changeProtocol: ['raft', { without: ['b'], ...soon }],
+  metrics: [],
   addMember: [peer, soon],
   updateMember: ['d', ['memory://e'], soon],
   promoteMember: ['d', soon],

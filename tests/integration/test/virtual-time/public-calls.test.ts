@@ -51,6 +51,7 @@ function sharedSteps(cluster: Pick<TestCluster<AnyMember, unknown>, 'members' | 
       await cluster.until(async () => (await cluster.leader()).name === 'n1');
     },
     leader: () => expect(member.leader()?.name).toBe('n1'),
+    metrics: () => expect(member.metrics()).toContain('quorate_has_leader 1'),
     status: () => expect(member.status().state).toBe('running'),
     peers: async () => expect(await member.peers()).toMatchObject([{ reachable: true }, { reachable: true }]),
     snapshot: async () => expect((await member.snapshot()).index).toBeGreaterThan(0),
