@@ -104,7 +104,7 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const shutdown: Shutdown<M> = new Shutdown({ startup, stopComponents: () => components.end('stopped'), ...services });
   // The groups of a node keep their protocol.
   const eras = member.share === undefined ? new Eras<M>({ driver, startup, ...services }) : undefined;
-  const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands() || base.clock.holdsCommands());
+  const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands() || proposals.holdsCommands());
   const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
   const captures = new StateCapture<M>(services);
   const divergence = comparesStates(options) ? new Divergence<M>({ captures, ...services }) : undefined;
@@ -146,6 +146,7 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const apply: Apply<M> = new Apply(member, waiters, {
     applied,
     tenureBegun: () => later().tenures.begun(),
+    stale: (sequence) => proposals.neverAppended(sequence, 'E_NOT_READY'),
     firstCommand: (stamp) => later().deploySnapshots?.firstCommand(stamp),
     activated: (index) => later().deploySnapshots?.activated(index),
   });
@@ -165,7 +166,18 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const forwarding = new Forwarding(member, links);
   const clock = new ClusterClock(apply);
   const [disk, engineWatch] = [snapshots.guard, snapshots.checkpoints?.watch];
-  const proposals = new Proposals<M>({ member, features, apply, links, writer, waiters, clock, forwarding, disk, engineWatch });
+  const proposals: Proposals<M> = new Proposals<M>({
+    member,
+    features,
+    apply,
+    links,
+    writer,
+    waiters,
+    clock,
+    forwarding,
+    disk,
+    engineWatch,
+  });
   const isJoining = (): boolean => later().membership.joining.isActive;
   const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice: () => later().membership.joiningAdvice() });
   const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads });

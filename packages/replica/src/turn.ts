@@ -182,7 +182,7 @@ export class Turn<M> {
   }
 
   private holdsCommands(): boolean {
-    return this.parts.versions.holdsCommands() || this.parts.clock.holdsCommands();
+    return this.parts.versions.holdsCommands() || this.parts.proposals.holdsCommands();
   }
 
   /** Runs after all latency-sensitive work. */

@@ -36,22 +36,36 @@ export interface CommandsDefinition<State extends object, H extends Handlers<Sta
   StateDefinition<State, NoInfer<CommandOf<H>>, unknown>,
   'apply' | 'queries'
 > {
+  /** Every member runs these functions, so they must be deterministic. */
   readonly commands: H;
   /** See `StateDefinition.queries`. */
   readonly queries?: Q;
 }
 
+/** The argument of {@link defineState} for a state whose functions run only on the leader. */
+export interface MutationsDefinition<State extends object, H extends Handlers<State>, Q = Queries<State>> extends Omit<
+  CommandsDefinition<State, H, Q>,
+  'commands'
+> {
+  /**
+   * Synchronous functions that change the state. They may use clocks and random numbers, and may differ between members. If a function
+   * throws, nothing changes, and the caller's error has the outcome `not-applied` and a copy of the exception as its `cause`. A function
+   * may run more than once for a call, so it must not act on anything but the state.
+   */
+  readonly mutations: H;
+}
+
 /**
  * Defines a state whose commands are objects with a `type`, each with its own fields and reply. `execute` then checks the fields
- * and returns the reply's type. A type that any member lacks is refused before it is replicated, with `E_STATE_MACHINE` and the
- * outcome `not-applied`. Throws `E_USAGE` if `commands` is not an object of functions.
+ * and returns the reply's type. An unknown type is refused before it is replicated, with `E_STATE_MACHINE` and the
+ * outcome `not-applied`. Throws `E_USAGE` unless `mutations` or `commands` is an object of functions.
  *
  * @example
  * ```ts
  * const stack = defineState({
  *   name: 'stack',
  *   initial: { items: [] as string[] },
- *   commands: {
+ *   mutations: {
  *     push: (state, { item }: { item: string }) => state.items.push(item),
  *     pop: (state) => state.items.pop(),
  *   },
@@ -62,7 +76,7 @@ export interface CommandsDefinition<State extends object, H extends Handlers<Sta
  * ```
  */
 export function defineState<State extends object, H extends Handlers<State>, Q extends Queries<State> = Queries<State>>(
-  definition: CommandsDefinition<State, H, Q>,
+  definition: CommandsDefinition<State, H, Q> | MutationsDefinition<State, H, Q>,
 ): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q> {
   const handlers = handlersOf<State>(definition);
   const handlerOf = (command: unknown): Handlers<State>[string] => {
@@ -73,9 +87,14 @@ export function defineState<State extends object, H extends Handlers<State>, Q e
   };
   const [problem] = queryProblems(definition.queries);
   if (problem !== undefined) throw argumentError(`defineState: ${problem}.`);
-  const { commands: _commands, ...others } = definition;
+  const {
+    commands: _commands,
+    mutations,
+    ...others
+  } = definition as CommandsDefinition<State, H, Q> & { readonly mutations?: H };
   return {
     ...others,
+    ...(mutations !== undefined && { runsOnLeader: true }),
     prepare(command) {
       handlerOf(command);
       return definition.prepare === undefined ? command : definition.prepare(command);
@@ -89,15 +108,20 @@ export function defineState<State extends object, H extends Handlers<State>, Q e
 }
 
 /** Checks the handlers. They are kept in a map, so that a command's type cannot name an inherited property such as `constructor`. */
-function handlersOf<State>(given: { readonly commands?: unknown } | undefined): ReadonlyMap<unknown, Handlers<State>[string]> {
-  const commands = given?.commands;
+function handlersOf<State>(
+  given: { readonly commands?: unknown; readonly mutations?: unknown } | undefined,
+): ReadonlyMap<unknown, Handlers<State>[string]> {
+  const kind = given?.mutations === undefined ? 'commands' : 'mutations';
+  if (kind === 'mutations' && given?.commands !== undefined)
+    throw argumentError('defineState takes "mutations" or "commands", but not both. Move all functions to one of them.');
+  const commands = given?.[kind];
   const entries: [string, unknown][] = typeof commands === 'object' && commands !== null ? Object.entries(commands) : [];
   if (entries.length === 0)
-    throw argumentError('defineState needs "commands", an object with one function for each type of command.');
+    throw argumentError('defineState needs "commands" or "mutations", an object with one function for each type of command.');
   if (given !== undefined && 'apply' in given)
-    throw argumentError('defineState takes "commands" instead of "apply". Remove one, and use a state with "apply" directly.');
+    throw argumentError(`defineState takes "${kind}" instead of "apply". Remove one, and use a state with "apply" directly.`);
   for (const [type, handler] of entries)
     if (Object.prototype.toString.call(handler) !== '[object Function]')
-      throw argumentError(`defineState: commands.${type} must be a synchronous function.`);
+      throw argumentError(`defineState: ${kind}.${type} must be a synchronous function.`);
   return new Map(entries as [string, Handlers<State>[string]][]);
 }

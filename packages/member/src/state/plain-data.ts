@@ -7,7 +7,7 @@ import { describeValue } from '@quorate/interface';
  */
 export type PlainKind = 'command' | 'answer' | 'event' | 'state';
 
-const maxDepth = 1000;
+export const maxDepth = 1000;
 const maxDepthWithoutSet = 16;
 /** The path in an error is cut to this length, because keys may come from clients and be of any length. */
 const maxPathLength = 200;
@@ -83,7 +83,7 @@ function problemInObject(object: object, kind: PlainKind, inside: Traversal): st
  * Returns true for a plain object or array, as opposed to a class instance. It checks the length of the prototype chain, because
  * test runners and `node:vm` have their own `Object`.
  */
-function isPlain(value: object): boolean {
+export function isPlain(value: object): boolean {
   const prototype = prototypeOf(value);
   const root = Array.isArray(value) && prototype !== null ? prototypeOf(prototype) : prototype;
   return root === null || prototypeOf(root) === null;

@@ -1,9 +1,14 @@
-import { argumentError, ConsensusError, crc32, decodeText, describeValue, encodeText } from '@quorate/interface';
-import type { AnswerReader, ApplySink, SnapshotReader, StateMachine } from '@quorate/interface';
+import { argumentError, ConsensusError, crc32, decodeText, encodeText } from '@quorate/interface';
+import type { AnswerReader, ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
 import { plainDeploys, type PlainDeploys } from './deploys/plain-deploys.ts';
 import { initialNamed, machineNameOf } from './initial-state.ts';
 import { plainProblem } from './plain-data.ts';
-import type { PlainKind } from './plain-data.ts';
+import { advice, isPromise, jsonOf, textOf } from './plain-values.ts';
+import { joined } from './joined.ts';
+import { PatchedState } from './mutations/patched-state.ts';
+import { isPatch } from './mutations/patches/patch-format.ts';
+import { errorOfRefusal, type Refusal } from './mutations/refusals.ts';
+import type { Mutations } from './mutations/run-mutation.ts';
 import { plainHash } from './plain-hash.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 import { plainGuards } from './memory/plain-guards.ts';
@@ -39,11 +44,25 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   let state = JSON.parse(initial) as State;
   let stateVersion = 1;
   const early = new EarlyChecks();
-  let sink: ApplySink | undefined;
   let name = machineNameOf(definition.name, initial);
-  const output = outputTo(() => sink);
 
-  const { rules, checks, hooks } = plainDeploys(definition, () => ({ state, from: stateVersion, describe: textOf }));
+  const install = (restored: object, json: string, version = stateVersion): void => {
+    reads.changed();
+    early.restored(json.length);
+    [state, stateVersion] = [restored as State, version];
+    rules.restored(state, json);
+  };
+  const patches = new PatchedState(definition as Mutations, {
+    state: () => state,
+    install,
+    threw: (what, stamp): string => checks.threw(what, stamp),
+  });
+  const { rules, checks, hooks }: PlainDeploys = plainDeploys(
+    definition,
+    () => ({ state, from: stateVersion, describe: textOf }),
+    patches,
+  );
+  const run = running(definition, { rules, checks, early });
 
   const text = (): Uint8Array => encodeText(stateJson(state));
   const reads = new PlainReads<State>(definition.queries, { current: () => [state, stateVersion], text, describe: textOf });
@@ -51,9 +70,12 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   const upgrade = (version: number): void => {
     if (stateVersion >= version) return;
     reads.changed();
-    while (definition.upgrade !== undefined && stateVersion < version) definition.upgrade(state, ++stateVersion);
+    const change = (): void => {
+      while (definition.upgrade !== undefined && stateVersion < version) definition.upgrade(state, ++stateVersion);
+      rules.afterUpgrade(state);
+    };
+    patches.upgrade(version, definition.upgrade === undefined && patches.history === 'patches' ? undefined : change);
     stateVersion = version;
-    rules.afterUpgrade(state);
   };
 
   return {
@@ -71,52 +93,62 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     version: definition.version ?? 1,
     state: () => state,
     ...hooks,
-    ...guarding(definition, () => state, { rules, checks }),
+    ...guarding(definition, () => state, { rules, checks, patches }),
     apply(command, stamp, out) {
       upgrade(stamp.version ?? 1);
-      rules.beforeCommand(command, stamp);
-      const typed = checks.typed(command, stamp);
       reads.changed();
-      sink = out;
-      let answer: Answer;
-      try {
-        const reply: unknown = definition.apply(
-          state,
-          (typed ?? JSON.parse(decodeText(command) ?? '')) as Command,
-          stamp,
-          output,
-        );
-        // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
-        // a different moment on each member.
-        if (isPromise(reply)) return reply as void;
-        const checked = early.isDue(state) ? state : undefined;
-        answer = out.awaited ? answerOf(reply, checked) : {};
-      } catch (error) {
-        if (isStackOverflow(error)) throw error;
-        answer = { error: checks.threw(textOf(error), stamp) };
-      }
-      sink = undefined;
-      rules.afterCommand(state, stamp);
-      if (out.awaited) out.reply(encodeAnswer(answer));
+      if (isPatch(command)) return patches.apply(command, stamp, out);
+      patches.leave('commands');
+      return run(state, command, stamp, out);
     },
     ...reading(reads),
     stateHash: () => crc32(text(), 0),
-    snapshot: () => ({ ...chunkReader(encodeText(rules.noted(state, stateJson(state)))), version: stateVersion }),
+    snapshot: () => ({
+      ...(patches.snapshot() ?? chunkReader(encodeText(rules.noted(state, stateJson(state))))),
+      version: stateVersion,
+    }),
     restore(version = 1) {
-      const chunks: Uint8Array[] = [];
-      return {
-        write: (chunk) => void chunks.push(new Uint8Array(chunk)),
-        finish: () => {
-          const json = decodeText(joined(chunks)) ?? '';
-          reads.changed();
-          early.restored(json.length);
-          state = JSON.parse(json) as State;
-          rules.restored(state, json);
-          stateVersion = version;
-        },
-      };
+      const whole = textSink((json) => {
+        install(JSON.parse(json) as object, json, version);
+        patches.leave(json === initial ? 'empty' : 'commands');
+      });
+      return patches.restore(whole, version);
     },
   };
+}
+
+/** Returns the function that applies a command with the definition's `apply`. */
+function running<State extends object, Command>(
+  definition: Pick<StateDefinition<State, Command, unknown, never>, 'apply'>,
+  { rules, checks, early }: Omit<PlainDeploys, 'hooks'> & { readonly early: EarlyChecks },
+): (state: State, ...given: Parameters<StateMachine['apply']>) => void {
+  let sink: ApplySink | undefined;
+  const output = outputTo(() => sink);
+  return (state, command, stamp, out) => {
+    rules.beforeCommand(command, stamp);
+    const typed = checks.typed(command, stamp);
+    sink = out;
+    let answer: Answer;
+    try {
+      const reply: unknown = definition.apply(state, (typed ?? JSON.parse(decodeText(command) ?? '')) as Command, stamp, output);
+      // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
+      // a different moment on each member.
+      if (isPromise(reply)) return reply as void;
+      const checked = early.isDue(state) ? state : undefined;
+      answer = out.awaited ? answerOf(reply, checked) : {};
+    } catch (error) {
+      if (isStackOverflow(error)) throw error;
+      answer = { error: checks.threw(textOf(error), stamp) };
+    }
+    sink = undefined;
+    rules.afterCommand(state, stamp);
+    if (out.awaited) out.reply(encodeAnswer(answer));
+  };
+}
+
+function textSink(take: (text: string) => void): SnapshotSink {
+  const chunks: Uint8Array[] = [];
+  return { write: (chunk) => void chunks.push(new Uint8Array(chunk)), finish: () => take(decodeText(joined(chunks)) ?? '') };
 }
 
 function reading<State extends object>(reads: PlainReads<State>): Pick<PlainMachine<State>, 'query' | 'read' | 'readKind'> {
@@ -156,12 +188,15 @@ function answerOf(reply: unknown, state: object | undefined): Answer {
 function guarding<State extends object, Command>(
   definition: Pick<StateDefinition<State, Command, unknown, never>, 'prepare' | 'apply' | 'trial'>,
   current: () => State,
-  { rules, checks }: Omit<PlainDeploys, 'hooks'>,
+  { rules, checks, patches }: Omit<PlainDeploys, 'hooks'> & { readonly patches: PatchedState },
 ): Pick<StateMachine, 'prepare' | 'memoryUse' | 'grows'> {
-  const { checkStack, ...guards } = plainGuards(definition, current);
+  const { checkStack, ...guards } = plainGuards(definition, current, patches);
   return {
     ...guards,
     prepare(given, stamp) {
+      if (isPatch(given)) throw new TypeError('a command must be JSON');
+      const patch = patches.prepare(given, stamp as Stamp);
+      if (patch !== undefined) return patch;
       let command = given;
       if (definition.prepare !== undefined || checks.types !== undefined) {
         const parsed = JSON.parse(decodeText(given) ?? '') as Command;
@@ -178,6 +213,7 @@ function guarding<State extends object, Command>(
 interface Answer {
   readonly reply?: unknown;
   readonly error?: string;
+  readonly refusal?: Refusal;
 }
 
 /** A reply can exceed the longest string, which must fail only its caller. */
@@ -196,8 +232,9 @@ export function encodeCommand(command: unknown): Uint8Array {
 
 /** Decodes the reply to a command. Throws `E_STATE_MACHINE` if `apply` threw. */
 export function decodeReply(bytes: Uint8Array): unknown {
-  const { reply, error } = JSON.parse(decodeText(bytes) ?? '') as Answer;
-  if (error !== undefined) throw new ConsensusError('E_STATE_MACHINE', error, 'unknown');
+  const { reply, error, refusal } = JSON.parse(decodeText(bytes) ?? '') as Answer;
+  if (error !== undefined)
+    throw refusal ? errorOfRefusal(error, refusal) : new ConsensusError('E_STATE_MACHINE', error, 'unknown');
   return reply;
 }
 
@@ -211,22 +248,6 @@ export function answerText(result: unknown): string | undefined {
   return result === undefined ? undefined : jsonOf(result, 'answer');
 }
 
-function jsonOf(value: unknown, kind: PlainKind): string {
-  const problem = plainProblem(value, kind);
-  if (problem !== undefined) throw argumentError(`${problem}. ${advice(kind)}`);
-  return JSON.stringify(value);
-}
-
-function advice(kind: PlainKind): string {
-  const holds = {
-    command: 'A command may contain',
-    answer: 'A reply may contain',
-    event: 'An event may contain',
-    state: 'A snapshot may contain each object only once, and',
-  }[kind];
-  return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. Omit undefined values.`;
-}
-
 function chunkReader(text: Uint8Array): SnapshotReader & AnswerReader {
   let rest = text;
   return {
@@ -238,26 +259,4 @@ function chunkReader(text: Uint8Array): SnapshotReader & AnswerReader {
     },
     close: () => undefined,
   };
-}
-
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
-  const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-  let offset = 0;
-  for (const chunk of chunks) {
-    bytes.set(chunk, offset);
-    offset += chunk.length;
-  }
-  return bytes;
-}
-
-function isPromise(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
-}
-
-/** Formats an error with its source location, because the caller may have no access to the member's log. */
-function textOf(error: unknown): string {
-  // `String` throws for an object whose `toString` is no function, such as a part of a command.
-  if (!(error instanceof Error)) return `${Object(error) === error ? describeValue(error) : String(error)}.`;
-  const location = /([^\s/\\(]+:\d+):\d+\)?$/mu.exec(error.stack?.slice(error.stack.indexOf('\n    at ')) ?? '')?.[1];
-  return `${error.name}: ${error.message.replace(/\.$/u, '')}${location === undefined ? '' : ` (${location})`}.`;
 }

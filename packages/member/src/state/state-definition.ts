@@ -33,6 +33,8 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    * overflow in `apply` itself stops every member. Default: only commands with 1 000 values or 64 KiB are tried.
    */
   readonly trial?: boolean;
+  /** If true, `apply` is a mutation: only the leader runs it, and members get its changes. `defineState` sets this for `mutations`. */
+  readonly runsOnLeader?: boolean;
   /** If false, the members do not compare their states, so a difference goes unnoticed. Default: true. */
   readonly compareStates?: boolean;
   /**

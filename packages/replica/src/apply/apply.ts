@@ -39,7 +39,9 @@ interface ApplyEvents {
   readonly applied: ((ordinal: number) => void) | undefined;
   /** Called for each applied `beginTenure` command, before its proposer gets the reply. */
   tenureBegun(): void;
-  /** Called before the first command that this process applies. */
+  /** Called for a caller's command whose patch was skipped, so that it must be sent again. */
+  stale(sequence: number): void;
+  /** Called after the first command that this process applies. */
   firstCommand(stamp: Stamp): void;
   /** Called for each entry that activates a version, unless it is the first entry of a new cluster. */
   activated(index: Index): void;
@@ -356,6 +358,9 @@ export class Apply<M> {
         member.observer?.upgraded();
         if (this.ordinal > 1) this.events.activated((this.activatedAt = this.applied + 1));
         return member.log('info', `entry ${this.applied + 1} ${this.activation()}`);
+      case 'stale-patch':
+        member.counters.voided += 1;
+        return this.events.stale(sequence);
       case 'old-version':
         return;
       case 'session-opened':
@@ -389,11 +394,12 @@ export class Apply<M> {
   private run(sequence: number): void {
     const { collector, member, interpreter } = this;
     const stamp = interpreter.stampAt(this.applied + 1);
-    if (this.stamp === undefined) this.events.firstCommand(stamp);
+    const isFirst = this.stamp === undefined;
     this.stamp = stamp;
     this.sequence = sequence;
     collector.begin(sequence !== 0 || interpreter.storesReply);
     member.machine.apply(interpreter.reader.command(), stamp, collector);
+    if (isFirst) this.events.firstCommand(stamp);
     if (!this.midCommand) this.finishCommand(stamp);
   }
 

@@ -37,8 +37,10 @@ export const envelopeKinds = {
 /** One of {@link envelopeKinds}. */
 export type EnvelopeKind = (typeof envelopeKinds)[keyof typeof envelopeKinds];
 
-/** The envelope version that this release writes, and the only one that it reads. */
+/** The version of an envelope with a command. */
 export const envelopeVersion = 1;
+/** The version of an envelope in which the leader has replaced the command with its patch. The fields are the same. */
+export const patchEnvelopeVersion = 2;
 
 const plainBytes = 40;
 const sessionBytes = 64;
@@ -174,6 +176,7 @@ export type EnvelopeCheck = 'ok' | 'version' | 'malformed';
 /** Decodes envelopes into its own fields, so that reading an entry allocates no object. */
 export class EnvelopeReader {
   kind: EnvelopeKind = envelopeKinds.command;
+  isPatch = false;
   incarnation = 0;
   origin = 0;
   sequence = 0;
@@ -211,8 +214,9 @@ export class EnvelopeReader {
     if (version === 0 || kind === 0 || plainBytes + principalBytes > length || this.incarnation === 0) return 'malformed';
     if (!isNumber(this.origin) || !isNumber(this.sequence) || !isTime(this.clusterMs) || !isTime(this.wallMs)) return 'malformed';
     // An unknown kind comes from a newer release, so it must stop the member just like an unknown version.
-    if (version !== envelopeVersion || kind > envelopeKinds.seal) return 'version';
+    if (version > patchEnvelopeVersion || kind > envelopeKinds.seal) return 'version';
     this.kind = kind as EnvelopeKind;
+    this.isPatch = version === patchEnvelopeVersion;
     this.commandAt = envelopeBytes(this.kind) + principalBytes;
     if (this.commandAt > length) return 'malformed';
     this.session = 0;

@@ -1,5 +1,6 @@
 import { decodeText } from '@quorate/interface';
 import type { Index, Stamp } from '@quorate/interface';
+import { applicationOf, type Patches } from '../deploys/application.ts';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
 import { TimeMarks } from '../time/time-marks.ts';
 import { CommandIdTable } from './command-id-table.ts';
@@ -31,6 +32,7 @@ export type Verdict =
   | 'tenure-begun'
   | 'tenure-over'
   | 'id-used'
+  | 'stale-patch'
   | Exclude<SessionCheck, 'fresh'>;
 
 /**
@@ -50,6 +52,7 @@ export class Interpreter {
   readonly marks: TimeMarks = new TimeMarks();
   /** Holds the envelope of the current entry. */
   reader: EnvelopeReader = new EnvelopeReader();
+  private readonly patches: Patches | undefined;
   private readonly owner: { versionInForce: number };
   private readonly machine: { readonly version: number };
 
@@ -57,6 +60,7 @@ export class Interpreter {
   constructor(owner: { versionInForce: number }, machine: { readonly version: number }) {
     this.owner = owner;
     this.machine = machine;
+    this.patches = applicationOf(machine)?.patches;
   }
 
   /** True if the reply to the current command becomes part of the replicated state. */
@@ -69,12 +73,27 @@ export class Interpreter {
     const { reader } = this;
     const check = reader.read(bytes, start, end);
     if (check !== 'ok') return check === 'version' ? 'newer-release' : check;
+    if (reader.isPatch && this.patches === undefined) return 'newer-release';
     // A seal changes no state, so the state before it is also the state at the base of the next era.
     if (reader.kind === envelopeKinds.seal) return 'seal';
     this.ordinal += 1;
     if (reader.clusterMs > this.clusterMs) this.clusterMs = reader.clusterMs;
     this.wallMs = reader.wallMs;
     if (this.tenure !== 0 || reader.kind === envelopeKinds.beginTenure) this.marks.advance(this.ordinal - 1, this.clusterMs);
+    return reader.isPatch ? this.judgePatch(this.patches as Patches, index) : this.judge(index);
+  }
+
+  /** A patch that was made on another state touches neither its session nor its id. An empty patch stands for a command that was not run. */
+  private judgePatch(patches: Patches, index: Index): Verdict {
+    const patch = this.reader.command();
+    const verdict = patch.length === 0 || patches.follows(patch, this.ordinal) ? this.judge(index) : 'stale-patch';
+    if (patch.length === 0) return verdict === 'run' ? 'stale-patch' : verdict;
+    if (verdict !== 'run') patches.close();
+    return verdict;
+  }
+
+  private judge(index: Index): Verdict {
+    const { reader } = this;
     switch (reader.kind) {
       case envelopeKinds.command:
         return 'run';
@@ -95,7 +114,9 @@ export class Interpreter {
       case envelopeKinds.idCommand:
         if (reader.number !== 0 && reader.number !== this.tenure) return 'tenure-over';
         return this.commandIds.find(reader.id().text, this.clusterMs) === undefined ? 'run' : 'id-used';
-      default:
+      case envelopeKinds.seal:
+ return 'seal';
+default:
         // A new kind of entry does not compile until it has a case.
         return reader.kind satisfies never;
     }

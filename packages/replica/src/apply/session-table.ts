@@ -88,6 +88,11 @@ export class SessionTable {
     return this.sessions.get(id)?.owner;
   }
 
+  /** Returns the number of the session's last command, without marking the session as used. */
+  lastOf(id: number): number | undefined {
+    return this.sessions.get(id)?.last;
+  }
+
   result(id: number, sequence: number): Uint8Array | undefined {
     return this.sessions.get(id)?.results.get(sequence);
   }

@@ -185,7 +185,7 @@ export class Forwarding<M> {
       const { reader } = this;
       if (reader.read(raw.subarray(start, start + length)) !== 'ok' || reader.origin !== peer) return false;
       // A deposed leader's own commands must not enter the log through the current leader.
-      if (isLeaderOnly(reader.kind) || reader.number !== 0) return false;
+      if (isLeaderOnly(reader.kind) || reader.number !== 0 || reader.isPatch) return false;
       start += length;
     }
     return start === raw.length && start > 0;

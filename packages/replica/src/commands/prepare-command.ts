@@ -4,9 +4,15 @@ import type { AppliedState } from '../apply/applied-state.ts';
 import type { Member } from '../member.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
 
+export interface PrepareParts<M> {
+  readonly member: Member<M>;
+  readonly apply: AppliedState;
+  readonly disk: DiskGuard<M>;
+}
+
 /** Returns the command that the leader proposes in place of a caller's, or an error if `prepare` fails or a quota forbids the command. */
 export function prepareCommand<M>(
-  { member, apply, disk }: { readonly member: Member<M>; readonly apply: AppliedState; readonly disk: DiskGuard<M> },
+  { member, apply, disk }: PrepareParts<M>,
   command: Uint8Array,
   stamp: Pick<Stamp, 'clusterMs' | 'wallMs'>,
 ): Uint8Array | ConsensusError {

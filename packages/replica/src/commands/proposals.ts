@@ -2,19 +2,30 @@ import { at, ConsensusError, invariant, payloadBytes } from '@quorate/interface'
 import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareFailed } from '@quorate/interface';
 import { splitCode, textOf } from '@quorate/interface/internal';
 import type { Ending, Uses } from '../components.ts';
+import { applicationOf } from '../deploys/application.ts';
 import type { EngineWatch } from '../disk-health/engine-watch.ts';
 import { featureOfEntry } from '../features/feature-table.ts';
 import type { Features } from '../features/features.ts';
 import type { ClusterClock } from '../time/cluster-clock.ts';
 import { CommandSlab, ensureOwnBytes } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
-import { envelopeBytes, EnvelopeStamper, isLeaderOnly, ownEntry, principalOf, writeEnvelope } from '../apply/envelope.ts';
+import {
+  envelopeBytes,
+  envelopeKinds,
+  EnvelopeStamper,
+  isLeaderOnly,
+  ownEntry,
+  patchEnvelopeVersion,
+  principalOf,
+  writeEnvelope,
+} from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
 import type { FailedPrepare } from './forwarding.ts';
 import type { Member } from '../member.ts';
 import { commandOverheadBytes } from '../memory/memory-gate.ts';
 import { OpenRuns } from './open-runs.ts';
 import type { OpenRun } from './open-runs.ts';
+import { type PatchParts, PatchProposals } from './patch-proposals.ts';
 import { isChecked, preloadOwn, preloads } from './preloading.ts';
 import { keepsCode, prepareCommand } from './prepare-command.ts';
 import { refusalCodes, type RefusalParts, Refusals } from './refusals.ts';
@@ -28,6 +39,7 @@ import { waiterFlags, Waiters, waiterStates } from './waiters.ts';
 export interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt'> {
   readonly features: Uses<Features<M>, 'obstacle' | 'entryObstacle'>;
   readonly clock: ClusterClock;
+  readonly apply: PatchParts<M>['apply'];
   /** Defined if the state is on disk. */
   readonly engineWatch: Pick<EngineWatch<M>, 'preloaded'> | undefined;
 }
@@ -59,6 +71,8 @@ export class Proposals<M> {
   private builder: RunBuilder;
   private batch = new SequenceList();
   private readonly runs = new OpenRuns();
+  /** Defined if the state has mutations. */
+  private readonly patches: PatchProposals<M> | undefined;
   private nextId = 1;
   /** The highest index that may hold a command forwarded by another member. */
   private forwardedUpTo: Index = 0;
@@ -74,6 +88,8 @@ export class Proposals<M> {
     this.parts = parts;
     this.slab = new CommandSlab(parts.member.share && small.slabBytes);
     this.waiters = parts.waiters;
+    const patches = applicationOf(parts.member.options.stateMachine)?.patches;
+    this.patches = patches?.areMade === true ? new PatchProposals(parts, patches) : undefined;
     this.inDoubt = new InDoubtCommands(parts.member, this.waiters);
     this.refusals = new Refusals({ inDoubt: this.inDoubt, ...parts });
     this.builder = new RunBuilder(parts.member.options.host.crc32);
@@ -138,6 +154,11 @@ export class Proposals<M> {
     const { lowest, firstWaiting } = this.waiters;
     if (member.leading ? this.runs.list.length === 0 && apply.applied >= this.appendedUpTo : lowest >= firstWaiting)
       member.memory.drained();
+  }
+
+  /** True while the leader cannot stamp or run commands yet. It must be asked before commands are proposed. */
+  holdsCommands(): boolean {
+    return this.parts.clock.holdsCommands() || this.patches?.holdsCommands(this.runs.list.length > 0) === true;
   }
 
   /** Proposes the queued commands, or forwards them to the leader if there is one. Called once per turn. */
@@ -246,9 +267,11 @@ export class Proposals<M> {
       this.builder.add(chunk, start, length);
       return undefined;
     }
-    const headBytes = this.parts.forwarding.commandAt(chunk.subarray(start, start + length));
+    const envelope = chunk.subarray(start, start + length);
+    const headBytes = this.parts.forwarding.commandAt(envelope);
     const command = chunk.subarray(start + headBytes, start + length);
-    const prepared = prepareCommand(this.parts, command, stamp);
+    const patch = this.patches?.isOn === true ? this.patches.prepare(envelope, stamp) : undefined;
+    const prepared = patch ?? prepareCommand(this.parts, command, stamp);
     if (prepared instanceof ConsensusError) return prepared;
     memory.proposed(prepared.length);
     if (prepared === command) {
@@ -257,6 +280,7 @@ export class Proposals<M> {
     }
     this.slab.reserve(headBytes + prepared.length);
     this.slab.chunk.set(chunk.subarray(start, start + headBytes), this.slab.start);
+    if (patch !== undefined) this.slab.chunk[this.slab.start] = patchEnvelopeVersion;
     this.slab.chunk.set(prepared, this.slab.start + headBytes);
     this.builder.add(this.slab.chunk, this.slab.start, headBytes + prepared.length);
     return undefined;
@@ -286,6 +310,7 @@ export class Proposals<M> {
     const { member, clock, features } = this.parts;
     const feature = featureOfEntry[kind];
     invariant(!feature || !features.entryObstacle(feature), 'the replica proposes only entries that every member can read');
+    if (kind === envelopeKinds.useVersion) this.patches?.endChain();
     // Use a sequence number that no caller's command will ever reach, so that no caller gets this entry's reply.
     const sequence = Number.MAX_SAFE_INTEGER - this.nextId;
     const origin = { origin: member.options.self, incarnation: member.identity?.incarnation ?? 0, sequence };
@@ -363,6 +388,7 @@ export class Proposals<M> {
   }
 
   rejected(first: number, count: number, reason: RejectReason): void {
+    this.patches?.endChain();
     this.runs.report(first, count, (run, from, to) => {
       if (run.onRejected !== undefined) run.onRejected();
       else if (run.own === undefined) this.parts.forwarding.refuse(run.link, run.token, refusalCodes[reason]);
@@ -396,8 +422,8 @@ export class Proposals<M> {
     });
   }
 
-  /** Handles a command whose latest attempt was never appended. It is retried after a delay, unless the refusal is final. */
-  private neverAppended(sequence: number, code: ConsensusErrorCode): void {
+  /** Handles a command whose latest attempt was never appended, or was skipped. It is retried after a delay, unless the refusal is final. */
+  neverAppended(sequence: number, code: ConsensusErrorCode): void {
     const { waiters } = this;
     if (!waiters.isDispatched(sequence) || this.refusals.answerRefused(sequence, code)) return;
     waiters.requeue(sequence);

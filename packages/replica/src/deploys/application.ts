@@ -1,5 +1,3 @@
-import type { StateMachine } from '@quorate/interface';
-
 /** The key under which a state machine has its {@link Application}. */
 export const applicationKey: unique symbol = Symbol.for('quorate.application');
 
@@ -13,8 +11,27 @@ export interface Application {
   needsLog(): boolean;
   /** Upgrades a copy of the current state in a few steps, and returns why that has failed. */
   tryUpgrade(version: number): Iterator<undefined, string | undefined>;
+  readonly patches: Patches;
   /** Called once, before the replica starts. */
   attach(context: ApplicationContext): void;
+}
+
+/** Lets the log hold what a command did on the leader, instead of the command. The state machine's `apply` gets the patches. */
+export interface Patches {
+  /** True if this program has mutations. Other programs only apply patches. */
+  readonly areMade: boolean;
+  /** What has changed the state last. */
+  readonly history: 'empty' | 'commands' | 'patches';
+  /** True while `prepare` returns patches, each on top of those that were proposed. Any other change of the state ends such a chain. */
+  readonly isOpen: boolean;
+  readonly pendingBytes: number;
+  /** Begins a chain under a name that no other chain has. */
+  open(name: string, maxPatchBytes: number): void;
+  close(): void;
+  /** Adds the patch that `prepare` has returned last to the chain. */
+  proposed(onApplied: (() => void) | undefined): void;
+  /** True if a patch was made on the current state. Either `apply` or `close` must be called next. */
+  follows(patch: Uint8Array, ordinal: number): boolean;
 }
 
 /** What an {@link Application} may ask of its replica. */
@@ -31,6 +48,6 @@ export interface ApplicationContext {
   mayPredatePreview5(): boolean;
 }
 
-export function applicationOf(machine: StateMachine): Application | undefined {
+export function applicationOf(machine: object): Application | undefined {
   return (machine as { readonly [applicationKey]?: Application })[applicationKey];
 }

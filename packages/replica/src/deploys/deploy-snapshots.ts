@@ -43,11 +43,11 @@ export class DeploySnapshots<M> {
     this.parts.snapshots.calls.add(index, Number.POSITIVE_INFINITY, () => undefined);
   }
 
-  /** Called for the first command that this process applies. */
+  /** Called after the first command that this process applies. */
   firstCommand({ index, version: written = 1 }: Stamp): void {
     const { member, snapshots } = this.parts;
     const { version } = member.options.stateMachine;
-    if (written >= version || !member.replay.wasStored(index)) return;
+    if (written >= version || this.application.patches.history === 'patches' || !member.replay.wasStored(index)) return;
     if (isFinalSnapshot(snapshots.current?.id, member.options.self, (member.identity?.incarnation ?? 0) - 1)) return;
     member.log(
       'warn',

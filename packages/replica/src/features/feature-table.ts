@@ -55,6 +55,14 @@ const table = {
   },
   clocks: { bit: 9 },
   upgradeTrials: { bit: 10, isOffered: ({ options }: Setting): boolean => applicationOf(options.stateMachine) !== undefined },
+  // The directory of a node answers for its groups, so every state machine offers this.
+  patches: { bit: 11, ofAll: 'mutations' },
+  // Nothing waits for this. It shows in the status which members still have `commands`.
+  mutations: {
+    bit: 14,
+    ofAll: 'mutations',
+    isOffered: ({ options }: Setting): boolean => applicationOf(options.stateMachine)?.patches.areMade === true,
+  },
   stateChecks: { bit: 11, isOffered: ({ options }: Setting): boolean => options.stateMachine.compareStates === true },
   stateRepairs: { bit: 12, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
 } as const;

@@ -15,12 +15,14 @@ export interface PlainDeploys {
 export function plainDeploys<State extends object>(
   definition: Pick<StateDefinition<State, never, unknown, never>, 'name' | 'apply' | 'upgrade' | 'undefinedInOldEntries'>,
   current: () => Omit<Upgrade<State>, 'definition' | 'to'>,
+  patches: Application['patches'],
 ): PlainDeploys {
   let context: ApplicationContext | undefined;
   const rules = new StateRules(definition, () => context);
   const checks = new CommandChecks(definition, () => context);
   const application: Application = {
     name: definition.name,
+    patches,
     commandTypes: checks.types && [...checks.types],
     needsLog: () => rules.isInDoubt,
     // A generator looks at the state only at its first step.

@@ -15,15 +15,17 @@ export interface Note {
   /** The version of the rules that the log has named, or 0. */
   readonly rules: number;
   readonly traits: Traits;
+  /** The id of the last patch. With it, the JSON has the lines of `jsonLines`. */
+  readonly head?: string | undefined;
 }
 
 /** The whitespace of JSON. Each byte stands for two bits. */
 const digits = [0x20, 0x09, 0x0a, 0x0d];
 
-export function writeNote({ due, holes, rules, traits }: Note): string {
+export function writeNote({ due, holes, rules, traits, head }: Note): string {
   if (due + holes.length + rules + traits.length === 0) return '';
   // Preview 5 reads the first two items, provided that the last item is a list.
-  const bytes = encodeText(JSON.stringify([due, holes, rules, traits]));
+  const bytes = encodeText(JSON.stringify([due, holes, rules, traits, ...(head === undefined ? [] : [[head]])]));
   const digitAt = (i: number): number => digits[((bytes[i >> 2] as number) >> (2 * (i & 3))) & 3] as number;
   return decodeText(Uint8Array.from({ length: 4 * bytes.length }, (_, i) => digitAt(i))) ?? '';
 }
@@ -35,7 +37,8 @@ export function readNote(text: string): Note {
     bytes[i >> 2] = (bytes[i >> 2] as number) | (digits.indexOf(text.codePointAt(i) ?? 0) << (2 * (i & 3)));
   const json = decodeText(bytes) ?? '';
   // An imported text may begin with ordinary whitespace.
-  const items = json.startsWith('[') && json.endsWith(']]') ? (JSON.parse(json) as [number, Hole[], number?, Traits?]) : [];
-  const [due = 0, holes = [], rules = 0, traits = []] = items;
-  return { due, holes, rules, traits };
+  const items =
+    json.startsWith('[') && json.endsWith(']]') ? (JSON.parse(json) as [number, Hole[], number?, Traits?, string[]?]) : [];
+  const [due = 0, holes = [], rules = 0, traits = [], [head] = []] = items;
+  return { due, holes, rules, traits, head };
 }

@@ -7,7 +7,7 @@ import { restoreTraits, traitsOf } from './object-traits.ts';
 import { readNote, writeNote } from './snapshot-note.ts';
 
 /** Under rules 1, up to Preview 4, an `undefined` property stays. Under rules 2 it is deleted. */
-const currentRules = 2;
+export const currentRules = 2;
 /** Precedes the command from which rules 2 count. It is whitespace, so every release reads the command as before. */
 const mark = encodeText('\r\t\r  ');
 

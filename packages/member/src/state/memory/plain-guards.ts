@@ -1,5 +1,6 @@
 import { decodeText } from '@quorate/interface';
 import type { Stamp, StateMachine } from '@quorate/interface';
+import type { PatchedState } from '../mutations/patched-state.ts';
 import type { Output, StateDefinition } from '../state-definition.ts';
 import { plainSize } from './plain-size.ts';
 import { tryWithLessStack } from './stack-trial.ts';
@@ -21,6 +22,7 @@ interface PlainGuards extends Required<Pick<StateMachine, 'memoryUse' | 'grows'>
 export function plainGuards<State extends object, Command>(
   definition: Pick<StateDefinition<State, Command, unknown, never>, 'apply' | 'trial'>,
   current: () => State,
+  patches: Pick<PatchedState, 'bytes' | 'grows'>,
 ): PlainGuards {
   const tryOnDraft = (command: Uint8Array, stamp: Stamp): StateDraft<State> => {
     const draft = new StateDraft(current());
@@ -33,7 +35,7 @@ export function plainGuards<State extends object, Command>(
   return {
     memoryUse() {
       try {
-        bytes = weight * plainSize(current());
+        bytes = weight * (patches.bytes ?? plainSize(current()));
       } catch {
         // Replies and snapshots report a state that contains itself. Its last size stands until it is repaired.
       }
@@ -41,7 +43,7 @@ export function plainGuards<State extends object, Command>(
     },
     grows(command, stamp) {
       try {
-        return tryOnDraft(command, stamp).growth() > 0;
+        return patches.grows() ?? tryOnDraft(command, stamp).growth() > 0;
       } catch {
         // The error may be the draft's own, so the effect is unknown.
         return undefined;

@@ -1,0 +1,82 @@
+import { invariant } from '@quorate/interface';
+import type { Stamp } from '@quorate/interface';
+import { Overlay } from './patches/overlay.ts';
+import { encodePatch } from './patches/patch-format.ts';
+import { sizedStore } from './patches/sized-store.ts';
+import { applyWrites, type Write } from './patches/writes.ts';
+import { type Mutations, refused, runMutation } from './run-mutation.ts';
+
+interface Prepared {
+  readonly id: string;
+  readonly writes: readonly Write[];
+  readonly bytes: number;
+}
+
+/** The patches that a leader has proposed one after another, and has not applied yet. */
+export class Chain {
+  pendingBytes = 0;
+  readonly #definition: Mutations;
+  readonly #stateOf: () => object;
+  #known: object | undefined;
+  readonly #settings: { readonly name: string; readonly maxBytes: number };
+  readonly #overlay = new Overlay();
+  readonly #pending = new Map<string, { readonly writes: readonly Write[]; readonly applied: () => void }>();
+  #prepared: Prepared | undefined;
+  #last: string | undefined;
+  #count = 0;
+
+  constructor(definition: Mutations, stateOf: () => object, settings: { readonly name: string; readonly maxBytes: number }) {
+    this.#definition = definition;
+    this.#stateOf = stateOf;
+    this.#settings = settings;
+  }
+
+  /** It is fetched in the first `prepare`, so that a state which JSON cannot hold fails a call and not the member. */
+  get #state(): object {
+    return (this.#known ??= this.#stateOf());
+  }
+
+  /** Returns the patch of a command. It leaves no trace unless `proposed` is called next. `head` is the base of the first patch. */
+  prepare(command: unknown, stamp: Stamp, head: string): Uint8Array {
+    const { name, maxBytes } = this.#settings;
+    const [base, id] = [this.#last ?? head, `${name}.${++this.#count}`];
+    let outcome = runMutation(this.#definition, { state: this.#state, view: this.#overlay }, command, stamp);
+    let patch = encodePatch({ base, id, ...outcome });
+    if (patch.length > maxBytes) {
+      const what = `the changes, events and reply of this mutation have ${patch.length} bytes, but the limit is ${maxBytes}`;
+      outcome = refused(`${what}. Nothing was changed. Split the mutation.`, { code: 'E_TOO_LARGE' });
+      patch = encodePatch({ base, id, ...outcome });
+    }
+    this.#prepared = { id, writes: outcome.resolved, bytes: patch.length };
+    return patch;
+  }
+
+  /** True if the patch that was prepared last would enlarge the state. */
+  grows(): boolean {
+    const size = { bytes: 0 };
+    applyWrites(this.#prepared?.writes ?? [], this.#state, sizedStore(new Overlay(this.#overlay), size));
+    return size.bytes > 0;
+  }
+
+  proposed(onApplied: (() => void) | undefined): void {
+    invariant(this.#prepared !== undefined, 'a patch is proposed once, after it was prepared');
+    const { id, writes, bytes } = this.#prepared;
+    applyWrites(writes, this.#state, this.#overlay);
+    const release = this.#overlay.endPatch();
+    const applied = (): void => {
+      this.#pending.delete(id);
+      this.pendingBytes -= bytes;
+      release();
+      onApplied?.();
+    };
+    this.#pending.set(id, { writes, applied });
+    this.pendingBytes += bytes;
+    this.#prepared = undefined;
+    this.#last = id;
+  }
+
+  /** Returns a patch of this chain, with the function to call once the state has taken it. */
+  find(id: string): { readonly writes: readonly Write[]; readonly applied: () => void } | undefined {
+    return this.#pending.get(id);
+  }
+}

@@ -1,0 +1,139 @@
+import { isContainer, type Key, type View } from '../patches/store.ts';
+
+/** What the drafts of one call of a mutation share. */
+export interface Call {
+  readonly view: View;
+  readonly draftOf: (original: object, parent: Draft, step: Key) => Draft;
+  isOver: boolean;
+}
+
+/** Stands for a deleted property, or a hole in a list. */
+export const absent: unique symbol = Symbol('absent');
+const draftKey = Symbol('draft');
+
+const inspection = {
+  // Node prints the target of a proxy, and calls this method on the proxy.
+  [Symbol.for('nodejs.util.inspect.custom')](this: object): unknown {
+    return JSON.parse(JSON.stringify(this));
+  },
+};
+/** A proxy may not differ from a frozen target, so the targets are stand-ins. */
+const targets = { object: { ...inspection }, list: Object.assign([], inspection) };
+
+/** Returns the draft behind a proxy. Throws if the call of that draft is over. */
+export function draftBehind(value: unknown): Draft | undefined {
+  return isContainer(value) ? (value as { readonly [draftKey]?: Draft })[draftKey] : undefined;
+}
+
+/**
+ * An object or a list of the state as a mutation sees it. It is the handler of its proxy, and keeps all changes to itself. What a mutation
+ * stores is kept as it is, so that later changes through any reference count.
+ */
+export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<object> {
+  readonly original: object;
+  readonly proxy: object;
+  /** The values that the mutation has stored. */
+  written: Map<Slot, unknown> | undefined;
+  /** The children that have changed, wherever they are now. Undefined unless this draft or a descendant has changed. */
+  changed: Draft<Slot>[] | undefined;
+  /** The key or index of the original in its parent. */
+  readonly step: Slot;
+  protected readonly call: Call;
+  readonly #parent: Draft | undefined;
+  #children: Map<Slot, Draft> | undefined;
+
+  constructor(call: Call, original: object, parent: Draft | undefined, step: Key) {
+    this.call = call;
+    this.original = original;
+    this.#parent = parent;
+    this.step = step as Slot;
+    this.proxy = new Proxy(Array.isArray(original) ? targets.list : targets.object, this);
+  }
+
+  /** Where the original is in the state before the mutation. */
+  get origin(): Key[] {
+    return this.#parent === undefined ? [] : [...this.#parent.origin, this.step];
+  }
+
+  protected abstract read(key: string): unknown;
+  protected abstract write(key: string, value: unknown): void;
+  protected abstract listKeys(): readonly string[];
+  protected abstract inherited(key: string | symbol): unknown;
+
+  get(_: object, key: string | symbol): unknown {
+    const value = this.#own(key);
+    if (value !== absent) return value;
+    // A key from a client must not lead to the prototype of all objects.
+    return key === draftKey ? this : key === '__proto__' ? undefined : this.inherited(key);
+  }
+
+  set(_: object, key: string | symbol, value: unknown): boolean {
+    this.check();
+    if (typeof key === 'symbol' || key === '__proto__') throw new TypeError(`the state cannot have the key ${String(key)}`);
+    this.write(key, value);
+    return true;
+  }
+
+  defineProperty(target: object, key: string | symbol, descriptor: PropertyDescriptor): boolean {
+    if (!('value' in descriptor) || descriptor.enumerable !== true)
+      throw new TypeError('the state cannot have getters, setters or hidden properties');
+    return this.set(target, key, descriptor.value);
+  }
+
+  deleteProperty(_: object, key: string | symbol): boolean {
+    if (this.#own(key) !== absent) this.write(key as string, absent);
+    return true;
+  }
+
+  has(target: object, key: string | symbol): boolean {
+    return this.#own(key) !== absent || key in target;
+  }
+
+  ownKeys(): ArrayLike<string> {
+    this.check();
+    return this.listKeys();
+  }
+
+  getOwnPropertyDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
+    const value = this.#own(key);
+    const isOrdinary = key !== 'length' || target !== targets.list;
+    return value === absent ? undefined : { value, writable: true, enumerable: isOrdinary, configurable: isOrdinary };
+  }
+
+  preventExtensions(): never {
+    throw new TypeError('the state cannot be frozen or sealed');
+  }
+
+  setPrototypeOf(): never {
+    throw new TypeError('the state cannot get another prototype');
+  }
+
+  /** Returns what the mutation sees in a slot, whose value before the mutation was `old`. */
+  protected valueIn(slot: Slot, old: unknown): unknown {
+    if (this.written?.has(slot) === true) return this.written.get(slot);
+    if (!isContainer(old)) return old === undefined ? absent : old;
+    let child = (this.#children ??= new Map<Slot, Draft>()).get(slot);
+    if (child === undefined) this.#children.set(slot, (child = this.call.draftOf(old, this, slot)));
+    return child.proxy;
+  }
+
+  protected store(slot: Slot, value: unknown): void {
+    (this.written ??= new Map()).set(slot, value);
+    this.markChanged();
+  }
+
+  protected markChanged(): Draft<Slot>[] {
+    if (this.changed === undefined) this.#parent?.markChanged().push(this);
+    return (this.changed ??= []);
+  }
+
+  protected check(): void {
+    if (this.call.isOver)
+      throw new TypeError('the state was used after its mutation had returned. Return what you need as the reply instead');
+  }
+
+  #own(key: string | symbol): unknown {
+    this.check();
+    return typeof key === 'string' ? this.read(key) : absent;
+  }
+}

@@ -1,0 +1,171 @@
+import { decodeText, encodeText } from '@quorate/interface';
+import type { ApplySink, SnapshotReader, SnapshotSink, Stamp } from '@quorate/interface';
+import type { Patches } from '@quorate/replica/internal';
+import { traitsOf } from '../deploys/object-traits.ts';
+import { writeNote } from '../deploys/snapshot-note.ts';
+import { currentRules } from '../deploys/state-rules.ts';
+import { plainSize } from '../memory/plain-size.ts';
+import { plainProblem } from '../plain-data.ts';
+import { textOf } from '../plain-values.ts';
+import { UndefinedProperties } from '../undefined-properties.ts';
+import { Chain } from './chain.ts';
+import { decodePatch } from './patches/patch-format.ts';
+import { sizedStore } from './patches/sized-store.ts';
+import { applyWrites, withCopies, type Write } from './patches/writes.ts';
+import type { Mutations } from './run-mutation.ts';
+import { slicedRestore } from './snapshots/sliced-restore.ts';
+import { SlicedSnapshots } from './snapshots/sliced-snapshots.ts';
+
+/** The plain state machine that holds the state. */
+export interface StateOwner {
+  state(): object;
+  /** Replaces the state, as a snapshot that begins with `text` does. */
+  install(state: object, text: string, version?: number): void;
+  /** Logs an exception, and returns the text for the caller. */
+  threw(what: string, stamp: Stamp): string;
+}
+
+/**
+ * Applies patches to a plain state, and makes them on the leader. Every plain state takes patches, so members with `commands` and members
+ * with `mutations` can run side by side.
+ *
+ * Invariant: while `history` is `patches`, the state is a tree of ordinary objects without `undefined`, and changes only through `#store`.
+ */
+export class PatchedState implements Patches {
+  history: Patches['history'] = 'empty';
+  readonly areMade: boolean;
+  readonly #definition: Mutations;
+  readonly #owner: StateOwner;
+  readonly #snapshots = new SlicedSnapshots();
+  readonly #size = { bytes: 0 };
+  readonly #store = sizedStore(this.#snapshots.store, this.#size);
+  /** The id of the last patch, or a name for the upgrade after it. It is part of the replicated state. */
+  #head = '';
+  #chain: Chain | undefined;
+  /** The patch that `follows` has accepted. */
+  #next: ReturnType<typeof decodePatch> | undefined;
+
+  constructor(definition: Mutations, owner: StateOwner) {
+    this.areMade = definition.runsOnLeader === true;
+    this.#definition = definition;
+    this.#owner = owner;
+  }
+
+  get isOpen(): boolean {
+    return this.#chain !== undefined;
+  }
+
+  get pendingBytes(): number {
+    return this.#chain?.pendingBytes ?? 0;
+  }
+
+  /** The `plainSize` of the state, if it is known without a walk. */
+  get bytes(): number | undefined {
+    return this.history === 'patches' ? this.#size.bytes : undefined;
+  }
+
+  open(name: string, maxBytes: number): void {
+    this.#chain = new Chain(this.#definition, () => this.#stateForChain(), { name, maxBytes });
+  }
+
+  close(): void {
+    this.#chain = this.#next = undefined;
+  }
+
+  /** Returns the patch of a command, or undefined if no chain is open. */
+  prepare(given: Uint8Array, stamp: Stamp): Uint8Array | undefined {
+    if (this.#chain === undefined) return undefined;
+    const parsed: unknown = JSON.parse(decodeText(given) ?? '');
+    const command = this.#definition.prepare === undefined ? parsed : this.#definition.prepare(parsed);
+    return this.#chain.prepare(command, stamp, this.#baseAt(stamp.ordinal));
+  }
+
+  grows(): boolean | undefined {
+    return this.#chain?.grows();
+  }
+
+  proposed(onApplied: (() => void) | undefined): void {
+    this.#chain?.proposed(onApplied);
+  }
+
+  follows(bytes: Uint8Array, ordinal: number): boolean {
+    this.#next = decodePatch(bytes);
+    return this.#next.base === this.#baseAt(ordinal);
+  }
+
+  apply(bytes: Uint8Array, stamp: Stamp, out: ApplySink): void {
+    const { id, writes, events, answer } = this.#next ?? decodePatch(bytes);
+    this.#next = undefined;
+    if (this.history !== 'patches') this.#adopt();
+    const [state, own] = [this.#owner.state(), this.#chain?.find(id)];
+    if (own === undefined) this.close();
+    this.#head = id;
+    try {
+      applyWrites(own?.writes ?? withCopies(JSON.parse(writes) as Write[], state, this.#store), state, this.#store);
+    } catch (error) {
+      // The member keeps running, because the comparison of states and `imposeState` need it.
+      this.#owner.threw(`on a patch, because this member's state differs from the leader's: ${textOf(error)}`, stamp);
+    }
+    own?.applied();
+    for (const json of events) out.emit({ json });
+    if (out.awaited) out.reply(encodeText(answer));
+  }
+
+  /** Called before a command changes the state, and after a snapshot without patches has replaced it. */
+  leave(history: 'empty' | 'commands'): void {
+    this.close();
+    if (this.history === 'patches') this.#snapshots.detach();
+    this.history = history;
+  }
+
+  upgrade(version: number, change: (() => void) | undefined): void {
+    this.close();
+    this.#head = `v${version}`;
+    if (change === undefined) return;
+    this.#snapshots.detach();
+    change();
+    if (this.history === 'patches') this.#adopt();
+  }
+
+  snapshot(): SnapshotReader | undefined {
+    return this.history === 'patches' ? this.#snapshots.begin(this.#owner.state(), this.#note()) : undefined;
+  }
+
+  restore(whole: SnapshotSink, version: number): SnapshotSink {
+    return slicedRestore(whole, (state, head, bytes) => {
+      this.close();
+      [this.history, this.#head, this.#size.bytes] = ['patches', head, bytes];
+      this.#owner.install(state, this.#note(), version);
+    });
+  }
+
+  /** Commands have no ids, so a first patch must be the very next entry after the state on which it was made. */
+  #baseAt(ordinal: number): string {
+    return this.history === 'patches' ? this.#head : `#${ordinal}`;
+  }
+
+  /** The first patch will meet an ordinary state. The state itself must stay as it is, because a command may still come first. */
+  #stateForChain(): object {
+    const state = this.#owner.state();
+    return this.history === 'patches' ? state : (ordinaryCopy(state) ?? state);
+  }
+
+  #note(): string {
+    return writeNote({ due: 0, holes: [], rules: currentRules, traits: [], head: this.#head });
+  }
+
+  /** Establishes the invariant for a state that other code has changed. */
+  #adopt(): void {
+    const copy = ordinaryCopy(this.#owner.state());
+    if (copy !== undefined) this.close();
+    this.#owner.install(copy ?? this.#owner.state(), this.#note());
+    [this.history, this.#size.bytes] = ['patches', plainSize(this.#owner.state())];
+  }
+}
+
+/** Returns the state as JSON shows it, or undefined if the state is like that already. */
+function ordinaryCopy(state: object): object | undefined {
+  const isValid = plainProblem(state, 'state') === undefined;
+  if (isValid && traitsOf(state).length + new UndefinedProperties().pending(state).holes.length === 0) return undefined;
+  return JSON.parse(JSON.stringify(state, (key, value: unknown) => (key === '__proto__' ? undefined : value))) as object;
+}

@@ -1,0 +1,45 @@
+export type Key = string | number;
+export type Properties = Record<Key, unknown>;
+
+/** A way to read a tree of plain data, which may show the tree as it was or as it will be. An absent property is `undefined`. */
+export interface View {
+  get(owner: object, key: Key): unknown;
+  keys(object: object): readonly string[];
+  items(list: readonly unknown[]): readonly unknown[];
+}
+
+/** The only two ways in which a patch changes a tree. */
+export interface Store extends View {
+  /** The value `undefined` deletes a property. */
+  set(owner: object, key: Key, value: unknown): void;
+  splice(list: unknown[], start: number, count: number, items: readonly unknown[]): void;
+}
+
+/** More items than this are not spread into arguments, which would overflow the stack. */
+const maxArguments = 1000;
+
+/** Reads and changes the objects themselves. */
+export const directStore: Store = {
+  get: (owner, key) => (Object.hasOwn(owner, key) ? (owner as Properties)[key] : undefined),
+  keys: (object) => Object.keys(object),
+  items: (list) => list,
+  set(owner, key, value) {
+    if (value === undefined) Reflect.deleteProperty(owner, key);
+    else (owner as Properties)[key] = value;
+  },
+  splice(list, start, count, items) {
+    if (items.length <= maxArguments) return void list.splice(start, count, ...items);
+    const rest = list.splice(start).slice(count);
+    for (const part of [items, rest]) for (const item of part) list.push(item);
+  },
+};
+
+export function isContainer(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+/** Returns the keys of an object after `added` were added to `kept`. JavaScript lists integers first, in ascending order. */
+export function keysInOrder(kept: readonly string[], added: readonly string[]): string[] {
+  const keys = [...kept, ...added];
+  return added.some((key) => /^\d+$/u.test(key)) ? Object.keys(Object.fromEntries(keys.map((key) => [key, 0]))) : keys;
+}

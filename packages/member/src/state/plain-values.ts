@@ -1,0 +1,30 @@
+import { argumentError, describeValue } from '@quorate/interface';
+import { type PlainKind, plainProblem } from './plain-data.ts';
+
+export function jsonOf(value: unknown, kind: PlainKind): string {
+  const problem = plainProblem(value, kind);
+  if (problem !== undefined) throw argumentError(`${problem}. ${advice(kind)}`);
+  return JSON.stringify(value);
+}
+
+export function advice(kind: PlainKind): string {
+  const holds = {
+    command: 'A command may contain',
+    answer: 'A reply may contain',
+    event: 'An event may contain',
+    state: 'A snapshot may contain each object only once, and',
+  }[kind];
+  return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. Omit undefined values.`;
+}
+
+export function isPromise(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
+}
+
+/** Formats an error with its source location, because the caller may have no access to the member's log. */
+export function textOf(error: unknown): string {
+  // `String` throws for an object whose `toString` is no function, such as a part of a command.
+  if (!(error instanceof Error)) return `${Object(error) === error ? describeValue(error) : String(error)}.`;
+  const location = /([^\s/\\(]+:\d+):\d+\)?$/mu.exec(error.stack?.slice(error.stack.indexOf('\n    at ')) ?? '')?.[1];
+  return `${error.name}: ${error.message.replace(/\.$/u, '')}${location === undefined ? '' : ` (${location})`}.`;
+}

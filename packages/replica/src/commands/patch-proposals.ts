@@ -1,0 +1,107 @@
+import { ConsensusError, invariant } from '@quorate/interface';
+import type { RoleChange, Stamp } from '@quorate/interface';
+import type { Apply } from '../apply/apply.ts';
+import { envelopeKinds, EnvelopeReader } from '../apply/envelope.ts';
+import type { Uses } from '../components.ts';
+import type { Patches } from '../deploys/application.ts';
+import type { Features } from '../features/features.ts';
+import type { Member } from '../member.ts';
+import { prepareCommand, type PrepareParts } from './prepare-command.ts';
+
+export type PatchParts<M> = PrepareParts<M> & {
+  readonly member: Member<M>;
+  readonly apply: Uses<Apply<M>, 'sessions' | 'commandIds' | 'tenure'>;
+  readonly features: Uses<Features<M>, 'entryObstacle'>;
+};
+
+/** Stands for a command that was not run. The interpreter answers it as a repetition, or else has it sent again. */
+const notRun = new Uint8Array(0);
+
+/**
+ * Lets the leader run mutations, each on the state that the patches before it will leave. Such a chain of patches begins on a settled leader
+ * that has applied its whole log. Safety rests on the base that each patch names: a wrong prediction here only makes patches stale.
+ */
+export class PatchProposals<M> {
+  private readonly parts: PatchParts<M>;
+  private readonly patches: Patches;
+  private readonly reader = new EnvelopeReader();
+  /** The ids of the patches in flight, and the last number of each session among them. */
+  private readonly claims = new Map<string | number, number>();
+  private role: RoleChange | undefined;
+  private chains = 0;
+  private ordinal = 0;
+  private index = 0;
+
+  constructor(parts: PatchParts<M>, patches: Patches) {
+    this.parts = parts;
+    this.patches = patches;
+  }
+
+  /** False while the functions of existing data run as commands, because a member could not read a patch. */
+  get isOn(): boolean {
+    return this.patches.isOpen || this.patches.history !== 'commands' || this.obstacle() === undefined;
+  }
+
+  /** Begins a chain if possible, and returns true while commands must wait for that. */
+  holdsCommands(hasOpenRuns: boolean): boolean {
+    const { member, apply } = this.parts;
+    if (this.role !== member.role) this.endChain();
+    this.role = member.role;
+    if (this.patches.isOpen || !member.leading) return false;
+    if (member.role?.settled !== true) return true;
+    if (this.obstacle() !== undefined) return false;
+    if (hasOpenRuns || apply.applied < (member.core?.status().last ?? 0)) return true;
+    this.claims.clear();
+    this.ordinal = this.index = 0;
+    const name = [member.options.self, member.identity?.incarnation ?? 0, ++this.chains].map((part) => part.toString(36));
+    this.patches.open(name.join('.'), member.options.limits.commandBytes);
+    return false;
+  }
+
+  /** Called when the next entry will not follow the last patch directly. */
+  endChain(): void {
+    this.patches.close();
+  }
+
+  /** Returns the patch that the leader must propose for the command in a stamped envelope. */
+  prepare(envelope: Uint8Array, { clusterMs, wallMs }: Pick<Stamp, 'clusterMs' | 'wallMs'>): Uint8Array | ConsensusError {
+    const { member, apply } = this.parts;
+    const { reader, patches } = this;
+    const obstacle = patches.isOpen ? undefined : this.obstacle();
+    if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
+    invariant(patches.isOpen && reader.read(envelope) === 'ok', 'only a valid command joins a chain that has begun');
+    const claim = claimOf(reader);
+    // A small command can have a large patch, which no limit on commands has counted.
+    if (this.isSkipped(claim) || patches.pendingBytes > member.options.limits.core.windowBytes) return notRun;
+    // Entries of the replica may come between, so these numbers are lower bounds. They still increase along the log.
+    const [ordinal, index] = [Math.max(this.ordinal, apply.ordinal) + 1, Math.max(this.index, apply.applied) + 1];
+    const stamp = { clusterMs, wallMs, ordinal, index };
+    const patch = prepareCommand(this.parts, reader.command(), stamp);
+    if (patch instanceof ConsensusError) return patch;
+    [this.ordinal, this.index] = [ordinal, index];
+    patches.proposed(claim === undefined ? undefined : this.claim(claim, reader.sessionSequence));
+    return patch;
+  }
+
+  private obstacle(): string | undefined {
+    return this.patches.history === 'patches' ? undefined : this.parts.features.entryObstacle('patches');
+  }
+
+  private claim(key: string | number, number: number): () => void {
+    this.claims.set(key, number);
+    return () => void (this.claims.get(key) === number && this.claims.delete(key));
+  }
+
+  private isSkipped(claim: string | number | undefined): boolean {
+    const { reader, claims } = this;
+    const { sessions, commandIds, tenure } = this.parts.apply;
+    if (reader.number !== 0 && reader.number !== tenure) return true;
+    if (typeof claim === 'string') return claims.has(claim) || commandIds.find(claim, reader.clusterMs) !== undefined;
+    return claim !== undefined && (claims.get(claim) ?? sessions.lastOf(claim)) !== reader.sessionSequence - 1;
+  }
+}
+
+function claimOf(reader: EnvelopeReader): string | number | undefined {
+  if (reader.kind === envelopeKinds.idCommand) return reader.id().text;
+  return reader.kind === envelopeKinds.sessionCommand ? reader.session : undefined;
+}
