@@ -1,4 +1,4 @@
-import { argumentError, ConsensusError, describeValue } from '@quorate/interface';
+import { argumentError, checkCallOptions, ConsensusError, describeValue } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
 import { scaledWaitMs, splitCode } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
@@ -109,6 +109,7 @@ export function operatorCalls(
 export async function imposeState({ hooks }: Replica, host: Host, options: CallOptions | undefined): Promise<void> {
   if (hooks?.imposeState === undefined)
     throw argumentError('only a state that is compared can be imposed. Set its "compareStates" to true on all members.');
+  checkCallOptions(options, 0);
   const deadlineMs = host.monotonicMs() + (warnOfUnknown('imposeState', options)?.timeoutMs ?? snapshotMs);
   const isCanceled = (): boolean => options?.signal?.aborted === true;
   await toPromise((done) => hooks.imposeState?.(isCanceled, deadlineMs, (error) => done(error, undefined)), true, options);

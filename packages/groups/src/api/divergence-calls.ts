@@ -1,4 +1,4 @@
-import { ConsensusError } from '@quorate/interface';
+import { argumentError, ConsensusError, describeValue } from '@quorate/interface';
 import { imposeState } from '@quorate/member/internal';
 import type { CallOptions, ReplicaStatus } from '@quorate/replica';
 import { plainGroupNamed, refusal } from '../admin/lookups.ts';
@@ -19,6 +19,7 @@ export function divergenceStatus({ replicas }: NodeContext): DivergenceStatus {
 }
 
 export async function imposeGroupState(context: NodeContext, name: string, options: CallOptions | undefined): Promise<void> {
+  if (typeof name !== 'string') throw argumentError(`the name of a group must be a string, got ${describeValue(name)}.`);
   const group = plainGroupNamed(context, name);
   if (group instanceof ConsensusError) throw group;
   const replica = context.replicas.of(group.id)?.replica;

@@ -53,7 +53,7 @@ function frameOf(value: object, path: number): Frame {
 }
 
 /** V8 has many kinds of strings, and would look the method up again for each character. */
-const unitAt = String.prototype.charCodeAt;
+const unitAt = Reflect.get(String.prototype, 'charCodeAt');
 const bits = new DataView(new ArrayBuffer(8));
 
 function mixValue(path: number, value: unknown): number {

@@ -63,8 +63,8 @@ const table = {
     ofAll: 'mutations',
     isOffered: ({ options }: Setting): boolean => applicationOf(options.stateMachine)?.patches.areMade === true,
   },
-  stateChecks: { bit: 11, isOffered: ({ options }: Setting): boolean => options.stateMachine.compareStates === true },
-  stateRepairs: { bit: 12, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
+  stateChecks: { bit: 12, isOffered: ({ options }: Setting): boolean => options.stateMachine.compareStates === true },
+  stateRepairs: { bit: 13, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
 } as const;
 
 export type Feature = keyof typeof table;

@@ -86,6 +86,7 @@ test('every call of a member with a plain state and of its client works in virtu
   });
   await walk(member, {
     ...sharedSteps(cluster, member),
+    imposeState: () => expect(member.imposeState()).resolves.toBeUndefined(),
     execute: async () => expect(await member.execute(add)).toBe(3),
     read: async () => expect(await member.read(total)).toBe(3),
     watch: () => watches(member),
@@ -144,6 +145,7 @@ test('every call of a member with a state machine and of its client works in vir
   });
   await walk(member, {
     ...sharedSteps(cluster, member),
+    imposeState: () => expect(member.imposeState()).rejects.toMatchObject({ code: 'E_USAGE' }),
     execute: async () => expect(text(await member.execute(bytes('c')))).toBe('3'),
     submit: async () => expect(text(await calledBack((done) => member.submit(bytes('d'), never, done)))).toBe('4'),
     read: async () => expect(text(await member.read(bytes('all')))).toBe('a\nb\nc\nd'),
@@ -232,6 +234,7 @@ test('every call of a node and of its groups, spaces and snapshots works in virt
     drain: async () => expect(await node.drain('n4').then(isDraining)).toBe(true),
     undrain: async () => expect(await node.undrain('n4').then(isDraining)).toBe(false),
     changeProtocol: () => expect(node.changeProtocol('zab')).rejects.toThrow('nodes cannot change their protocol'),
+    imposeState: () => expect(node.imposeState('none')).rejects.toMatchObject({ code: 'E_NO_GROUP' }),
     addNode: async () => expect(await node.addNode({ name: 'n5', peerUrls: ['sim://n5'] }).then(names)).toContain('n5'),
     removeNode: async () => expect(await node.removeNode('n5').then(names)).not.toContain('n5'),
     metrics: () => expect(node.metrics()).toContain('quorate_'),
