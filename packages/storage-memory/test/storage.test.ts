@@ -25,6 +25,10 @@ it('implements the incarnation methods, which the suite treats as optional', () 
   expect(storage.readLives).toBeDefined();
 });
 
+it('refuses to forget peers before it is open', () => {
+  expect(() => memoryStorage().forgetPeers?.([2], () => undefined)).toThrow('the storage is not open');
+});
+
 it('copies the chunks of a snapshot, even from a Buffer, and refuses what is malformed', () => {
   const storage = memoryStorage();
   open(storage);

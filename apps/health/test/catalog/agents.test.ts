@@ -96,6 +96,26 @@ describe('the checks of a member', () => {
       expect(machine.state.catalog.hasInstances('web')).toBe(status === 'passing');
     },
   );
+
+  it.each([
+    [10_000, 10_000],
+    [600_000, 60_000],
+  ])('counts the critical time before its start, once a TTL of %i ms has had no heartbeat for %i ms', (ttlMs, waitMs) => {
+    const { member, machine, apply, start, advance } = scriptedMember();
+    Object.assign(member.replica, { hooks: { ageMs: () => 3_600_000 } });
+    const old = check('ttl', {
+      serviceId: 'web',
+      status: 'critical',
+      source: { kind: 'ttl', ttlMs },
+      deregisterAfterMs: 3_600_000,
+    });
+    apply({ op: 'registerService', node: 'n1', service: instance('web'), checks: [old], replaceChecks: false });
+    start();
+    advance(waitMs - 500);
+    expect(machine.state.catalog.hasInstances('web')).toBe(true);
+    advance(1000);
+    expect(machine.state.catalog.hasInstances('web')).toBe(false);
+  });
 });
 
 it('a leader that has stalled hears its peers before it judges them', () => {

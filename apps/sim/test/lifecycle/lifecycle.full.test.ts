@@ -76,6 +76,17 @@ test('a state that differs between members ends the run', { timeout: 120_000 }, 
   expect(report.violations.map(({ invariant }) => invariant)).toContain('equal-states');
 });
 
+test('no fault harms a volume while files are misplaced', async () => {
+  const kinds = ['misplace-files', 'wipe', 'bad-boot', 'isolate'];
+  // The first id draws files that go missing at once, unlike an older journal.
+  const nodeActions = kinds.map((kind, i) => ({ id: 4 + i, atMs: 5000 + i, kind, forMs: 0 }));
+  const setup = { protocol: protocolNamed('raft') ?? expect.unreachable(), onNodes: false };
+  const { report } = await runLifecycle(setup, { ...lifecyclePlan(1, 6, false), nodeActions });
+  expect(report.marks['started with misplaced files']).toBeGreaterThan(0);
+  expect(kinds.filter((kind) => (report.marks[`fault: ${kind}`] ?? 0) > 0)).toEqual(['misplace-files', 'isolate']);
+  expect(report.violations).toEqual([]);
+});
+
 test('an added member that has lost only its identity file repairs itself', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('raft', 'lifecycle', [810_020])).toContain('fault: delete-files');
 });
