@@ -5,10 +5,9 @@ import { initialNamed, machineNameOf } from './initial-state.ts';
 import { plainProblem } from './plain-data.ts';
 import { advice, isPromise, jsonOf, textOf } from './plain-values.ts';
 import { joined } from './joined.ts';
-import { PatchedState } from './mutations/patched-state.ts';
+import { PatchedState, type StateOwner } from './mutations/patched-state.ts';
 import { isPatch } from './mutations/patches/patch-format.ts';
 import { errorOfRefusal, type Refusal } from './mutations/refusals.ts';
-import type { Mutations } from './mutations/run-mutation.ts';
 import { plainHash } from './plain-hash.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 import { plainGuards } from './memory/plain-guards.ts';
@@ -52,16 +51,13 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     [state, stateVersion] = [restored as State, version];
     rules.restored(state, json);
   };
-  const patches = new PatchedState(definition as Mutations, {
+  const patches = new PatchedState(definition, {
     state: () => state,
     install,
     threw: (what, stamp): string => checks.threw(what, stamp),
   });
-  const { rules, checks, hooks }: PlainDeploys = plainDeploys(
-    definition,
-    () => ({ state, from: stateVersion, describe: textOf }),
-    patches,
-  );
+  const current = () => ({ state, from: stateVersion });
+  const { rules, checks, hooks }: PlainDeploys = plainDeploys(definition, current, patches);
   const run = running(definition, { rules, checks, early });
 
   const text = (): Uint8Array => encodeText(stateJson(state));
@@ -103,17 +99,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     },
     ...reading(reads),
     stateHash: () => crc32(text(), 0),
-    snapshot: () => ({
-      ...(patches.snapshot() ?? chunkReader(encodeText(rules.noted(state, stateJson(state))))),
-      version: stateVersion,
-    }),
-    restore(version = 1) {
-      const whole = textSink((json) => {
-        install(JSON.parse(json) as object, json, version);
-        patches.leave(json === initial ? 'empty' : 'commands');
-      });
-      return patches.restore(whole, version);
-    },
+    ...snapshotting(patches, { initial, install, version: () => stateVersion, text: () => rules.noted(state, stateJson(state)) }),
   };
 }
 
@@ -143,6 +129,26 @@ function running<State extends object, Command>(
     sink = undefined;
     rules.afterCommand(state, stamp);
     if (out.awaited) out.reply(encodeAnswer(answer));
+  };
+}
+
+interface WholeState extends Pick<StateOwner, 'install'> {
+  readonly initial: string;
+  version(): number;
+  text(): string;
+}
+
+/** A state that patches change is written and read in slices, and any other state as one text. */
+function snapshotting(patches: PatchedState, whole: WholeState): Pick<StateMachine, 'snapshot' | 'restore'> {
+  return {
+    snapshot: () => ({ ...(patches.snapshot() ?? chunkReader(encodeText(whole.text()))), version: whole.version() }),
+    restore(version = 1) {
+      const sink = textSink((json) => {
+        whole.install(JSON.parse(json) as object, json, version);
+        patches.leave(json === whole.initial ? 'empty' : 'commands');
+      });
+      return patches.restore(sink, version);
+    },
   };
 }
 

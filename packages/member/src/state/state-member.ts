@@ -116,6 +116,6 @@ export function stateMemberOf(
     imposeState: (options) => member.imposeState(options),
     transfer: (to) => member.transfer(to),
     transferLeadership: (name, options) => member.transferLeadership(name, options),
-    close: member.close,
+    close: member.close.bind(member),
   } satisfies Omit<StateMember<object, unknown, unknown>, keyof Closable>);
 }

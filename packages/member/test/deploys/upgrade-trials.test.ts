@@ -83,7 +83,7 @@ describe('a trial', () => {
   type State = ReturnType<typeof create>;
   function problemOf(upgrade: (state: State, version: number) => unknown, more: () => unknown = () => null): string | undefined {
     const state = { ...create(), more: more() };
-    const steps = tryUpgrade({ definition: { upgrade }, state, from: 1, to: 3, describe: String });
+    const steps = tryUpgrade({ definition: { upgrade }, state, from: 1, to: 3 });
     let step = steps.next();
     while (step.done !== true) step = steps.next();
     expect(state).toEqual({ ...create(), more: more() });

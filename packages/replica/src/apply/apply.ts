@@ -1,5 +1,5 @@
-import { ConsensusError, failure, invariant, isFailure, lastOf, lostDataAdvice } from '@quorate/interface';
-import type { EntryBatch, Failure, Index, Stamp, WriteNumber } from '@quorate/interface';
+import { ConsensusError, invariant, isFailure, lastOf } from '@quorate/interface';
+import type { EntryBatch, Index, Stamp, WriteNumber } from '@quorate/interface';
 import type { CommandIdTable } from './command-id-table.ts';
 import { EntryCursor } from './entry-cursor.ts';
 import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
@@ -7,7 +7,7 @@ import { EnvelopeReader, timePosition } from './envelope.ts';
 import type { TokenState } from './fencing-tokens.ts';
 import { Interpreter } from './interpreter.ts';
 import type { Verdict } from './interpreter.ts';
-import { upgradeAdvice } from './machine-problems.ts';
+import { activationText, compactedEntry, damagedEntry, logMalformed, newerEntry, newerVersion } from './entry-problems.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
@@ -32,7 +32,6 @@ const clockStride = 16;
 const maxSteps = 32;
 const noReply = new Uint8Array(0);
 const tenureIsOver = 'the command of a leader task was skipped, because a later tenure has begun.';
-const malformedAdvice = 'An earlier release wrote such entries when a command was not a Uint8Array. No action is needed.';
 
 interface ApplyEvents {
   /** Called with the ordinal of each command that the state machine has applied. Undefined if nobody needs that. */
@@ -228,22 +227,9 @@ export class Apply<M> {
       hasTimeLeft = this.applyBatch(batch, until);
     }
     this.member.counters.applied += entriesBetween(before, this.applied);
-    if (this.malformedCount > 0) this.logMalformed();
-    return this.applied > before;
-  }
-
-  private logMalformed(): void {
-    const { member, malformedCount } = this;
+    if (this.malformedCount > 0) logMalformed(this.member, this.malformedCount, this.applied + 1);
     this.malformedCount = 0;
-    member.counters.voided += malformedCount;
-    const what =
-      malformedCount === 1
-        ? 'an entry that is not a valid command was'
-        : `${malformedCount} entries that are not valid commands were`;
-    member.log(
-      'error',
-      `E_ENVELOPE: ${what} skipped before entry ${this.applied + 1}, as on every other member. ${malformedAdvice}`,
-    );
+    return this.applied > before;
   }
 
   private batchAt(index: Index): EntryBatch | undefined {
@@ -264,8 +250,7 @@ export class Apply<M> {
       // discard them.
       if (this.paused || generation !== this.generation) return false;
       if (isFailure(entries)) throw new MemberStop(entries);
-      if (entries === 'compacted')
-        throw new MemberStop(this.failed('E_COMPACTED', `was compacted before it was applied. ${lostDataAdvice}`));
+      if (entries === 'compacted') throw compactedEntry(this.applied + 1);
       this.fetched = entries;
       this.isChecked = isChecked;
       invariant(this.batchAt(this.applied + 1) !== undefined, 'the journal must contain every committed entry');
@@ -286,7 +271,7 @@ export class Apply<M> {
     const count = (last - batch.first + 1) | 0;
     let i = (this.applied + 1 - batch.first) | 0;
     for (cursor.open(batch, i, this.isChecked); i < count; i++) {
-      if (!cursor.next()) throw new MemberStop(this.damaged());
+      if (!cursor.next()) throw damagedEntry(this.applied + 1);
       if (!this.applyCommand() || this.midCommand) return false;
       this.applied += 1;
       if ((i & this.clockMask) === 0 && this.member.now() >= until) return false;
@@ -346,18 +331,15 @@ export class Apply<M> {
   private follow(verdict: Exclude<Verdict, 'run' | 'malformed' | 'seal'>, sequence: number): void {
     const { member } = this;
     switch (verdict) {
-      case 'newer-release': {
-        const what =
-          'was written by a newer release of this program. Upgrade this member and start it again. The data was not changed.';
-        throw new MemberStop(this.failed('E_VERSION', what));
-      }
+      case 'newer-release':
+        throw newerEntry(this.applied + 1);
       case 'newer-machine':
-        throw new MemberStop(this.failed('E_VERSION', `${this.activation()}${upgradeAdvice(member.options.stateMachine)}`));
+        throw newerVersion(this.applied + 1, this.interpreter.reader.number, member.options.stateMachine);
       case 'version-activated':
         member.machine.versionActivated(member.versionInForce);
         member.observer?.upgraded();
         if (this.ordinal > 1) this.events.activated((this.activatedAt = this.applied + 1));
-        return member.log('info', `entry ${this.applied + 1} ${this.activation()}`);
+        return member.log('info', activationText(this.applied + 1, member.versionInForce, member.options.stateMachine));
       case 'stale-patch':
         member.counters.voided += 1;
         return this.events.stale(sequence);
@@ -379,10 +361,6 @@ export class Apply<M> {
         if (sequence === 0) return;
         return this.answerRepeat(verdict, sequence);
     }
-  }
-
-  private activation(): string {
-    return `activates version ${this.interpreter.reader.number} of the state machine ${this.member.options.stateMachine.name}`;
   }
 
   private answerRepeat(verdict: Repeat, sequence: number): void {
@@ -471,16 +449,5 @@ export class Apply<M> {
     this.collector.end();
     this.member.machine.versionActivated(state.version);
     this.member.observer?.restored(index, !this.member.replay.isPassed);
-  }
-
-  private damaged(): Failure {
-    return this.failed(
-      'E_CHECKSUM',
-      `does not match its checksum: the stored entry is corrupt, or this host has faulty hardware. ${lostDataAdvice}`,
-    );
-  }
-
-  private failed(code: string, what: string): Failure {
-    return failure(code, `entry ${this.applied + 1} ${what}`, 70);
   }
 }

@@ -29,6 +29,17 @@ export class InDoubtCommands<M> {
     this.waiters = waiters;
   }
 
+  /** Queues the commands in flight that have a session or an id again. */
+  retryRepeatable(): void {
+    const { waiters } = this;
+    for (let sequence = waiters.lowest; sequence < waiters.next; sequence++) {
+      const slot = sequence & waiters.mask;
+      if (waiters.states[slot] !== waiterStates.dispatched || (at(waiters.flags, slot) & waiterFlags.session) === 0) continue;
+      waiters.requeue(sequence);
+      waiters.flags[slot] = at(waiters.flags, slot) | waiterFlags.unknown;
+    }
+  }
+
   /**
    * Marks every command that has been passed to a leader as in doubt. `confirm` must call back once all entries that an earlier
    * leader may have committed are applied.

@@ -1,6 +1,6 @@
 import { at, ConsensusError, invariant, payloadBytes } from '@quorate/interface';
-import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason, PrepareFailed } from '@quorate/interface';
-import { splitCode, textOf } from '@quorate/interface/internal';
+import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
 import type { Ending, Uses } from '../components.ts';
 import { applicationOf } from '../deploys/application.ts';
 import type { EngineWatch } from '../disk-health/engine-watch.ts';
@@ -230,16 +230,10 @@ export class Proposals<M> {
         this.refusals.unprepared(sequence, error);
         continue;
       }
-      this.markDispatched(slot);
+      waiters.markDispatched(slot);
       batch.push(sequence);
     }
     if (batch.length > 0) this.proposeRun({ own: batch.keep(), link: 0, token: 0 });
-  }
-
-  private markDispatched(slot: number): void {
-    const { waiters } = this;
-    waiters.states[slot] = waiterStates.dispatched;
-    waiters.flags[slot] = ((waiters.flags[slot] as number) | waiterFlags.shared) & ~waiterFlags.inDoubt;
   }
 
   /**
@@ -354,7 +348,7 @@ export class Proposals<M> {
       lengths.push(length);
       member.memory.proposed(length);
       this.builder.add(chunk, start, length);
-      this.markDispatched(slot);
+      waiters.markDispatched(slot);
       batch.push(sequence);
     }
     if (batch.length === 0) return;
@@ -409,19 +403,6 @@ export class Proposals<M> {
     }
   }
 
-  /** Handles the leader's report that `prepare` failed for some forwarded commands. Returns false if the message is malformed. */
-  unprepared(link: LinkId, message: PrepareFailed, raw: Uint8Array): boolean {
-    const { member, forwarding } = this.parts;
-    return forwarding.eachPrepareFailure({ link, message, raw }, (sequence, why) => {
-      if (!this.waiters.isDispatched(sequence)) return;
-      const { code, text } = splitCode(why);
-      this.refusals.unprepared(
-        sequence,
-        keepsCode(code) ? member.error(code, text, 'not-applied') : member.error('E_STATE_MACHINE', why, 'not-applied'),
-      );
-    });
-  }
-
   /** Handles a command whose latest attempt was never appended, or was skipped. It is retried after a delay, unless the refusal is final. */
   neverAppended(sequence: number, code: ConsensusErrorCode): void {
     const { waiters } = this;
@@ -455,13 +436,7 @@ export class Proposals<M> {
    * `InDoubtCommands.begin`.
    */
   lost(confirm: (done: () => void) => void): void {
-    const { waiters } = this;
-    for (let sequence = waiters.lowest; sequence < waiters.next; sequence++) {
-      const slot = sequence & waiters.mask;
-      if (waiters.states[slot] !== waiterStates.dispatched || (at(waiters.flags, slot) & waiterFlags.session) === 0) continue;
-      waiters.requeue(sequence);
-      waiters.flags[slot] = at(waiters.flags, slot) | waiterFlags.unknown;
-    }
+    this.inDoubt.retryRepeatable();
     if (!this.parts.member.leading) this.parts.member.memory.drained();
     this.inDoubt.begin(confirm);
   }

@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
-import type { ConsensusError, ConsensusErrorCode, RejectReason } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import type { ConsensusError, ConsensusErrorCode, LinkId, PrepareFailed, RejectReason } from '@quorate/interface';
+import { splitCode, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
 import { stalledAdvice } from '../disk-health/disk-health.ts';
@@ -12,6 +12,7 @@ import { LoadLimit } from './load-limit.ts';
 import type { Member } from '../member.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { commandOverheadBytes } from '../sharing/replica-share.ts';
+import { keepsCode } from './prepare-command.ts';
 import { waiterFlags } from './waiters.ts';
 import type { Waiters } from './waiters.ts';
 
@@ -136,6 +137,19 @@ export class Refusals<M> {
     const { member, waiters } = this.parts;
     const reported = waiters.isUnknown(sequence) ? member.error(error.code, textOf(error), 'unknown') : error;
     this.end(sequence, reported);
+  }
+
+  /** Handles the leader's report that `prepare` failed for some forwarded commands. Returns false if the message is malformed. */
+  unpreparedByLeader(link: LinkId, message: PrepareFailed, raw: Uint8Array): boolean {
+    const { member, forwarding, waiters } = this.parts;
+    return forwarding.eachPrepareFailure({ link, message, raw }, (sequence, why) => {
+      if (!waiters.isDispatched(sequence)) return;
+      const { code, text } = splitCode(why);
+      this.unprepared(
+        sequence,
+        keepsCode(code) ? member.error(code, text, 'not-applied') : member.error('E_STATE_MACHINE', why, 'not-applied'),
+      );
+    });
   }
 
   /**

@@ -175,6 +175,11 @@ export class Waiters {
     this.firstWaiting = Math.min(this.firstWaiting, sequence);
   }
 
+  markDispatched(slot: number): void {
+    this.states[slot] = waiterStates.dispatched;
+    this.flags[slot] = ((this.flags[slot] as number) | waiterFlags.shared) & ~waiterFlags.inDoubt;
+  }
+
   /** True if an earlier attempt of the command may still take effect. The caller must check `has` first. */
   isUnknown(sequence: number): boolean {
     // A command that was evicted from the ring has lost its flags, so assume the worst.

@@ -158,6 +158,8 @@ export class Features<M> {
     const hasAll = ({ id }: MemberInfo): boolean => id === options.self || this.announced.get(id) === this.own;
     if (share !== undefined || roster.config.members.every(hasAll)) return {};
     const pendingFeatures = allFeatures
+      // Only a state with mutations waits for patches, and it shows that as `mutations`.
+      .filter((feature) => feature !== 'patches')
       .filter((feature) => 'ofAll' in featureTable[feature] && hasFeature(this.own, feature) && !this.isActive(feature))
       .map((feature) => ({ feature, waitsFor: this.behind(feature).map((id) => memberName(roster.config, id)) }))
       .filter(({ waitsFor }) => waitsFor.length > 0);

@@ -24,7 +24,7 @@ interface MessageParts<M> {
   readonly links: Uses<Links<M>, 'sendMembers'>;
   readonly forwarding: Uses<Forwarding<M>, 'takeRefused' | 'isNew' | 'linkDown' | 'check'>;
   readonly forwarded: ForwardedBatches<M>;
-  readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'unprepared' | 'lost'>;
+  readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'refusals' | 'lost'>;
   readonly reads: Uses<Reads<M>, 'confirm'>;
   readonly serve: SnapshotServe<M>;
   readonly pull: Uses<SnapshotPull<M>, 'chunk' | 'linkUp' | 'linkDown'>;
@@ -90,7 +90,7 @@ export class PeerMessages<M> implements LinkListener {
         for (const sequences of forwarding.takeRefused(link, message)) proposals.refused(link, sequences, message.code);
         return true;
       case 'unprepared':
-        return proposals.unprepared(link, message, raw);
+        return proposals.refusals.unpreparedByLeader(link, message, raw);
       case 'snapshot-read':
         serve.read(link, message);
         return true;

@@ -23,7 +23,7 @@ function scene(peerFeatures: MemberFeatures[] = [], options: object = {}) {
   const identity = { peerDisks: new Map([2, 3].map((id) => [id, `disk-${id}`])), peerFeatures };
   const roster = { config, presences: new Map(), info: (id: number) => config.members.find((info) => info.id === id) };
   const member = {
-    options: { self: 1, runtimeCodec: jsonCodec('runtime'), ...options },
+    options: { self: 1, stateMachine: {}, runtimeCodec: jsonCodec('runtime'), ...options },
     keepsHistory: true,
     identity,
     roster,

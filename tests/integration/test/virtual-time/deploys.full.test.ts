@@ -12,11 +12,12 @@ interface Fees {
   upgrades: number[];
 }
 
+type Name = 'n1' | 'n2' | 'n3';
 const names = ['n1', 'n2', 'n3'] as const;
 const fees = (version: number, fee: (stamp: Stamp) => number, { type = 'charge', isBroken = false } = {}) =>
   defineState({
     name: 'fees',
-    initial: { total: 0, upgrades: [] } as Fees,
+    initial: { total: 0, upgrades: [] },
     version,
     upgrade(state, to) {
       state.upgrades.push(to);
@@ -47,13 +48,14 @@ describe.each(Object.entries({ raft, multiPaxos, zab }))('deploys with %s', (pro
         }),
     });
     onTestFinished(() => cluster.close());
+    const nodes: Record<Name, typeof cluster.nodes.n1> = cluster.nodes;
     const groups = ['g1', 'g2', 'g3', 'g4', 'g5'];
-    const group = (name: string, at: (typeof names)[number] = 'n1') => cluster.nodes[at].group(name, { machine: 'state' });
+    const group = (name: string, at: Name = 'n1') => nodes[at].group(name, { machine: 'state' });
     const send = (type: string) => Promise.all(groups.map((name) => group(name).execute({ type })));
-    const deploy = async (next: typeof state, which: readonly (typeof names)[number][] = names): Promise<void> => {
+    const deploy = async (next: typeof state, which: readonly Name[] = names): Promise<void> => {
       state = next;
       for (const name of which) {
-        await cluster.nodes[name].close({ timeoutMs: 5000 });
+        await nodes[name].close({ timeoutMs: 5000 });
         await cluster.restart(name);
         await cluster.advance(4000);
       }
@@ -81,17 +83,22 @@ describe.each(Object.entries({ raft, multiPaxos, zab }))('deploys with %s', (pro
   test.each(seeds)(
     'keep what was acknowledged under load, crashes, partitions and a change of protocol (seed %i)',
     async (seed) => {
-      const release = (version: number, isBroken = false) => fees(version, (stamp) => stamp.version ?? 0, { isBroken });
+      // Even seeds use mutations, which need not keep to the active version.
+      const release = (version: number, isBroken = false) =>
+        seed % 2 === 0
+          ? { ...fees(version, () => version, { isBroken }), runsOnLeader: true }
+          : fees(version, (stamp) => stamp.version ?? 0, { isBroken });
       const protocols = [protocol === 'zab' ? raft() : zab()];
       const cluster = await testCluster({ state: release(1), core, protocols, seed, onEvent: () => undefined });
       onTestFinished(() => cluster.close());
+      const members: Record<Name, typeof cluster.members.n1> = cluster.members;
       let [random, total, ids] = [seed, 0, 0];
       const below = (count: number): number => (random = (random * 48_271) % 0x7fffffff) % count;
       const any = () => names[below(3)] ?? 'n1';
       const load = { isOver: false };
       const call = async (id: string): Promise<number> => {
         await cluster.advance(below(300));
-        return cluster.members[any()].execute({ type: 'charge' }, { id }).catch((error: ConsensusError) => {
+        return members[any()].execute({ type: 'charge' }, { id }).catch((error: ConsensusError) => {
           expect(error.code).not.toBe('E_STATE_MACHINE');
           return call(id);
         });
@@ -102,7 +109,7 @@ describe.each(Object.entries({ raft, multiPaxos, zab }))('deploys with %s', (pro
       for (const state of [release(2, true), release(1), release(2), release(3, true), release(3)]) {
         for (const name of names) {
           if (below(4) === 0) cluster.partition(any());
-          if (below(3) > 0) await cluster.members[name].close();
+          if (below(3) > 0) await members[name].close();
           await cluster.restart(name, { state });
           await cluster.advance(below(1500));
           cluster.heal();
@@ -111,12 +118,12 @@ describe.each(Object.entries({ raft, multiPaxos, zab }))('deploys with %s', (pro
         await cluster.advance(10_000);
         await cluster.members.n1.changeProtocol(protocol === 'zab' ? 'raft' : 'zab');
       }
-      await cluster.until(() => names.every((name) => cluster.members[name].status().machine.versionInForce === 3));
+      await cluster.until(() => names.every((name) => members[name].status().machine.versionInForce === 3));
       load.isOver = true;
       await Promise.all(callers);
       for (const name of names) {
-        expect(await cluster.members[name].read((all) => all)).toEqual({ total, upgrades: [2, 3] });
-        expect(cluster.members[name].status().differing).toEqual([]);
+        expect(await members[name].read((all) => all)).toEqual({ total, upgrades: [2, 3] });
+        expect(members[name].status().differing).toEqual([]);
       }
     },
   );

@@ -1,26 +1,24 @@
-import { plainProblem } from '../plain-data.ts';
+import { isPlain, plainProblem } from '../plain-data.ts';
+import { textOf } from '../plain-values.ts';
 import type { StateDefinition } from '../state-definition.ts';
-
-declare const structuredClone: <T>(value: T) => T;
 
 export interface Upgrade<State extends object> {
   readonly definition: Pick<StateDefinition<State, never, unknown>, 'upgrade'>;
   readonly state: State;
   readonly from: number;
   readonly to: number;
-  readonly describe: (error: unknown) => string;
 }
 
 /** Upgrades a copy of a state, and returns why that has failed. It yields after each walk of the state, so that heartbeats go out. */
 export function* tryUpgrade<State extends object>(upgrade: Upgrade<State>): Generator<undefined, string | undefined> {
-  const { definition, state, from, to, describe } = upgrade;
+  const { definition, state, from, to } = upgrade;
   if (definition.upgrade === undefined) return undefined;
   const copies = new Map<object, object>();
   let copy: State;
   try {
     copy = copyOf(state, copies);
   } catch (error) {
-    return `the state cannot be copied: ${describe(error)}`;
+    return `the state cannot be copied: ${textOf(error)}`;
   }
   for (let version = from + 1; version <= to; version++) {
     yield;
@@ -34,7 +32,7 @@ export function* tryUpgrade<State extends object>(upgrade: Upgrade<State>): Gene
       if (isNewState(result, copy, copies))
         return `upgrade(state, ${version}) returned a new state, but must change the state in place and return nothing.`;
     } catch (error) {
-      return `upgrade(state, ${version}) threw ${describe(error)}`;
+      return `upgrade(state, ${version}) threw ${textOf(error)}`;
     }
   }
   yield;
@@ -59,8 +57,7 @@ function isNewState(result: unknown, state: object, copies: ReadonlyMap<object, 
 function copyOf<T>(value: T, copies: Map<object, object>): T {
   if (typeof value !== 'object' || value === null) return value;
   if (copies.has(value)) return copies.get(value) as T;
-  if (value instanceof Date || value instanceof Map || value instanceof Set || ArrayBuffer.isView(value))
-    return structuredClone(value);
+  if (!isPlain(value)) return structuredClone(value);
   const copy = (Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value) as object | null)) as T & object;
   copies.set(value, copy);
   if (Array.isArray(value)) for (const item of value as unknown[]) (copy as unknown[]).push(copyOf(item, copies));

@@ -28,7 +28,10 @@ export const directStore: Store = {
     else (owner as Properties)[key] = value;
   },
   splice(list, start, count, items) {
-    if (items.length <= maxArguments) return void list.splice(start, count, ...items);
+    if (items.length <= maxArguments) {
+      list.splice(start, count, ...items);
+      return;
+    }
     const rest = list.splice(start).slice(count);
     for (const part of [items, rest]) for (const item of part) list.push(item);
   },

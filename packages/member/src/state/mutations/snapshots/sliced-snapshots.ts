@@ -31,7 +31,10 @@ export class SlicedSnapshots {
       next(maxBytes) {
         if (rest.length === 0) {
           const { value } = lines.next();
-          if (value === undefined) return void close();
+          if (value === undefined) {
+            close();
+            return undefined;
+          }
           rest = encodeText(`${value}\n`);
         }
         const chunk = rest.subarray(0, maxBytes);
