@@ -128,6 +128,8 @@ const zooKeeperMarks = [
   'ephemerals ended by an expiry',
 ] as const;
 
+const mutationMarks = ['mutation threw halfway', 'repeated id answered', 'stale patch skipped'] as const;
+
 const healthMarks = [
   'acquire refused for a held key',
   'acquire refused during a lock delay',
@@ -188,6 +190,7 @@ export type CoveragePoint =
   | LockMark
   | ZooKeeperMark
   | HealthMark
+  | MutationMark
   | EngineMark
   | LifecycleMark
   | NodeMark
@@ -205,9 +208,13 @@ export type ZooKeeperMark = (typeof zooKeeperMarks)[number];
 /** A coverage point of the health workload. */
 export type HealthMark = (typeof healthMarks)[number];
 
+/** A coverage point of the mutations workload. */
+export type MutationMark = (typeof mutationMarks)[number];
+
 const workloadMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
   lock: [...lockMarks, ...zooKeeperMarks],
   health: healthMarks,
+  mutations: mutationMarks,
   groups: nodeMarks,
   shards: shardMarks,
   'groups-heavy': [...nodeMarks, ...releaseMarks],
@@ -244,6 +251,7 @@ export function marksOf(protocol: string, workload: string, quiesces = false): r
     ...(quiesces ? quiesceMarks : []),
   ];
   if (workload === 'kv-light') return all.filter((mark) => !overloadMarks.has(mark));
+  if (workload === 'mutations') return all.filter((mark) => mark !== 'duties of a cut-off leader ended in time');
   const isMissing = (mark: CoveragePoint): boolean =>
     plainOnlyMarks.has(mark) || (baseWorkload(workload) === 'shards' && mark.includes('older copy'));
   return runsOnNodes(workload) ? all.filter((mark) => !isMissing(mark)) : all;

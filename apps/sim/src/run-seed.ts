@@ -46,8 +46,8 @@ export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: numbe
   const adapted = withScrub(service?.adaptPlan?.(plan) ?? plan);
   // Engines come with crashes, which the time limit under a network partition does not allow for.
   if (service === partitionsUnderTest) return adapted;
-  // Partitions have a database of their own.
-  return baseWorkload(service?.name ?? '') === 'shards' ? adapted : withEngines(adapted);
+  // Partitions have a database of their own, and mutations need a state in memory.
+  return ['shards', 'mutations'].includes(baseWorkload(service?.name ?? '')) ? adapted : withEngines(adapted);
 }
 
 /**

@@ -1,6 +1,7 @@
 import { encodeText, invariant } from '@quorate/interface';
 import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
+import { encodeCommand, wholeState } from '@quorate/member/assembly';
 import type { Plan, SimulationContext } from '@quorate/simulator';
 import type { SimulatedService } from '@quorate/testing/seeds';
 import { lifecycleNames } from './lifecycle/lifecycle-plan.ts';
@@ -19,6 +20,9 @@ import { encodeNoopTxn, encodeWholeRange } from './workloads/kv/kv-codec.ts';
 import { KvWorkload } from './workloads/kv/kv-workload.ts';
 import { lightPlan } from './workloads/light-plan.ts';
 import { LockWorkload } from './workloads/lock/lock-workload.ts';
+import { bankMachine } from './workloads/mutations/bank.ts';
+import { MutationsWorkload } from './workloads/mutations/mutations-workload.ts';
+import type { EarlyAnswer } from './workloads/mutations/mutations-workload.ts';
 import { withRecovery } from './workloads/recovery/with-recovery.ts';
 import { shardPlan } from './workloads/shards/shard-plan.ts';
 import { ShardsWorkload } from './workloads/shards/shards-workload.ts';
@@ -104,7 +108,32 @@ export function shardsUnderTest(bugs: ShardBugs = {}): ServiceUnderTest {
   };
 }
 
-const services: readonly ServiceUnderTest[] = [kvUnderTest, lockUnderTest, healthUnderTest, groupsUnderTest(), shardsUnderTest()];
+/** Returns the service of a plain state with mutations. */
+export function mutationsUnderTest(earlyAnswer?: EarlyAnswer): ServiceUnderTest {
+  return {
+    name: 'mutations',
+    seconds: 20,
+    // The workload assembles the members, with the random numbers of its seed.
+    stateMachine: () => bankMachine(() => 0.5),
+    // A call that ran twice has two different patches, so the workload checks this itself.
+    isUnique: () => false,
+    wholeRead: () => wholeState,
+    loadCommand: (ordinal, bytes) => encodeCommand({ type: 'load', text: `${ordinal} `.padEnd(bytes, '.') }),
+    workload(scene, protocol) {
+      invariant(protocol !== undefined, 'the members need a protocol');
+      return new MutationsWorkload(scene, protocol, earlyAnswer);
+    },
+  };
+}
+
+const services: readonly ServiceUnderTest[] = [
+  kvUnderTest,
+  lockUnderTest,
+  healthUnderTest,
+  groupsUnderTest(),
+  shardsUnderTest(),
+  mutationsUnderTest(),
+];
 
 /** These check ten times as many calls in a seed, during rolling upgrades and rollbacks. */
 const heavyServices: readonly ServiceUnderTest[] = [

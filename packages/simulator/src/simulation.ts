@@ -26,6 +26,8 @@ export interface Workload {
   readonly clients: readonly { readonly process: SimClientLike; readonly machine: number }[];
   /** Observes the members, so that the workload can learn what became of operations with an unknown outcome. */
   readonly observer?: Observer;
+  /** Returns the command of an overload from what the leader has proposed in its place. Default: they are the same. */
+  readonly commandOf?: (applied: Uint8Array) => Uint8Array;
   /** Stops starting new operations. */
   rest(): void;
   /** The number of operations that have not finished. */
@@ -143,6 +145,7 @@ function start(setup: SimulationSetup): {
   if (workload.observer !== undefined) world.ledger.add(workload.observer);
   nemesis.clients = workload.clients;
   nemesis.loadCommand = setup.loadCommand;
+  nemesis.commandOf = workload.commandOf;
   nemesis.wholeRead = setup.wholeRead;
   nemesis.supervisor.startAll();
   nemesis.begin();

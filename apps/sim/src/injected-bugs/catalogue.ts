@@ -11,6 +11,7 @@ import { forgottenCommand, kvBugs } from './kv-bugs.ts';
 import { readBugs, workInVain } from './load-bugs.ts';
 import { lockBugs } from './lock-bugs.ts';
 import { lockModeBugs } from './lock-mode-bugs.ts';
+import { mutationBugs } from './mutation-bugs.ts';
 import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
 import { salvageBugs } from './spaces/salvage-bugs.ts';
@@ -59,6 +60,7 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...salvageBugs,
   ...engineBugs,
   ...diskPartitionBugs,
+  ...mutationBugs,
 ];
 
 /** Returns the injected bugs that apply to a protocol and a workload. */

@@ -7,7 +7,7 @@ import type { ServiceUnderTest } from '../services.ts';
  */
 export interface InjectedBug {
   readonly name: string;
-  /** The workload (`kv`, `lock`, `health`, `groups` or `shards`) that reveals the bug. Default: `kv`. */
+  /** The workload (`kv`, `lock`, `health`, `groups`, `shards` or `mutations`) that reveals the bug. Default: `kv`. */
   readonly workload?: string;
   /** Replaces the workload's service, for a bug in a component that `plants` cannot wrap. */
   readonly service?: ServiceUnderTest;

@@ -16,6 +16,7 @@ const runs = ['multi-paxos', 'raft', 'zab'].flatMap((protocol) => [
   `${protocol}-health`,
   `${protocol}-groups`,
   `${protocol}-shards`,
+  `${protocol}-mutations`,
   `${protocol}-lifecycle`,
   `${protocol}-lifecycle-nodes`,
 ]);
@@ -45,14 +46,14 @@ describe('a campaign', () => {
     const { code, tasks, io } = await campaign('--seeds 3 --first-seed 7 --seconds 9');
     expect(code).toBe(0);
     for (const protocol of ['raft', 'multi-paxos', 'zab'])
-      for (const workload of ['kv', 'lock', 'health', 'groups', 'shards', 'lifecycle', 'lifecycle-nodes']) {
+      for (const workload of ['kv', 'lock', 'health', 'groups', 'shards', 'mutations', 'lifecycle', 'lifecycle-nodes']) {
         const own = tasks.filter((task) => task.protocol === protocol && task.workload === workload);
         expect(own.map(({ seed, seconds }) => [seed, seconds])).toEqual([7, 8, 9].map((seed) => [seed, 9]));
       }
     expect(readdirSync(folder).toSorted()).toEqual(runs.flatMap((name) => [`${name}.json`, `${name}.txt`]).toSorted());
     const report = JSON.parse(readFileSync(join(folder, 'zab-lock.json'), 'utf8')) as Report;
     expect(report).toMatchObject({ verdict: 'clean', protocol: 'zab', workload: 'lock', seeds: { done: 3 } });
-    expect(io.out).toMatch(/\nclean; 63 seeds, 0 of them failed; 12600 operations checked\n$/u);
+    expect(io.out).toMatch(/\nclean; 72 seeds, 0 of them failed; 14400 operations checked\n$/u);
   });
 
   test('uses different seeds each day', { tags: 'large' }, async () => {
@@ -66,10 +67,10 @@ describe('a campaign', () => {
       seedAnswer(seed, { failures: seed === 8 && protocol === 'raft' ? [failure] : [] }),
     );
     expect(code).toBe(1);
-    expect(tasks).toHaveLength(63);
+    expect(tasks).toHaveLength(72);
     expect(io.out).toContain('raft-lock: VIOLATIONS: 1 of 3 seeds failed');
     expect(io.out).toContain('quorate-sim replay --protocol raft --workload lock --seed 8 --seconds 9\n');
-    expect(io.out).toMatch(/\nNOT CLEAN: 7 of 21 runs; 63 seeds, 7 of them failed; 12600 operations checked\n$/u);
+    expect(io.out).toMatch(/\nNOT CLEAN: 8 of 24 runs; 72 seeds, 8 of them failed; 14400 operations checked\n$/u);
   });
 
   test('reports the results so far and exits 130 when interrupted', async () => {

@@ -9,6 +9,8 @@ export interface FaultContext {
   readonly world: World;
   readonly cluster: SimCluster;
   readonly plan: Plan;
+  /** See `Workload.commandOf`. */
+  readonly commandOf?: ((applied: Uint8Array) => Uint8Array) | undefined;
   readonly supervisor: Supervisor;
   /** Calls `run` after a delay, unless the fault phase has ended by then. */
   later(afterMs: number, run: () => void): void;

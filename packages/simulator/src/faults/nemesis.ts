@@ -41,6 +41,7 @@ export class Nemesis implements FaultContext {
   clients: readonly ClientTarget[] = [];
   /** Creates the commands for an overload. Without it, `overload` faults do nothing. */
   loadCommand: LoadCommand | undefined;
+  commandOf: ((applied: Uint8Array) => Uint8Array) | undefined;
   wholeRead: WholeRead | undefined;
   /** True while an overload or large reads are running. Only one of them runs at a time. */
   isLoaded = false;

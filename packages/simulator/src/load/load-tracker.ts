@@ -35,7 +35,7 @@ export class LoadTracker {
   private readonly refusedAtMs: number[] = [];
   private readonly others: { readonly askedMs: number; readonly code: string }[] = [];
 
-  constructor(ledger: Ledger, crc32: Crc32) {
+  constructor(ledger: Ledger, crc32: Crc32, commandOf?: (applied: Uint8Array) => Uint8Array) {
     this.ledger = ledger;
     this.crc32 = crc32;
     let seen = 0;
@@ -43,7 +43,7 @@ export class LoadTracker {
       applied: (_member, command, { index }) => {
         if (index <= seen) return;
         seen = index;
-        if (this.requests.size > 0) this.recordApplied(command);
+        if (this.requests.size > 0) this.recordApplied(commandOf?.(command) ?? command);
       },
     };
   }

@@ -53,7 +53,7 @@ export class Overload {
     this.command = command;
     const { world, cluster } = nemesis;
     this.beganMs = world.time.nowMs;
-    this.tracker = new LoadTracker(world.ledger, world.crc32);
+    this.tracker = new LoadTracker(world.ledger, world.crc32, nemesis.commandOf);
     world.ledger.add(this.tracker.observer);
     this.leader = isUndisturbed(nemesis, action, loadMs(action.forMs)) ? leadershipOf(cluster) : undefined;
   }

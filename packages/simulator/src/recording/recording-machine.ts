@@ -1,4 +1,6 @@
 import type { AnswerReader, ApplySink, Stamp, StateMachine } from '@quorate/interface';
+import { applicationKey } from '@quorate/replica/internal';
+import type { Application } from '@quorate/replica/internal';
 import type { Ledger, MemberRecord } from './ledger.ts';
 
 /** The simulated duration of reads. Undefined: reads take no time. */
@@ -23,6 +25,7 @@ export function recordingMachine(machine: StateMachine, watch: MachineRecorder):
   return {
     name: machine.name,
     version: machine.version,
+    ...mutationHooks(machine),
     ...(machine.durable && { durable: machine.durable }),
     ...(machine.prepare && { prepare: machine.prepare.bind(machine) }),
     ...(machine.recognizes && { recognizes: machine.recognizes.bind(machine) }),
@@ -61,6 +64,17 @@ export function recordingMachine(machine: StateMachine, watch: MachineRecorder):
         },
       };
     },
+  };
+}
+
+/** Without its application, the replica would run the mutations of a state as commands. */
+function mutationHooks(machine: StateMachine): object {
+  const application = Reflect.get(machine, applicationKey) as Application | undefined;
+  if (application?.patches.areMade !== true) return {};
+  return {
+    [applicationKey]: application,
+    compareStates: machine.compareStates,
+    stateHashInSteps: machine.stateHashInSteps?.bind(machine),
   };
 }
 

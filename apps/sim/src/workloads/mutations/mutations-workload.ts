@@ -1,0 +1,207 @@
+import { createClient } from '@quorate/client';
+import type { Client } from '@quorate/client';
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { at, decodeText } from '@quorate/interface';
+import type { ConsensusError } from '@quorate/interface';
+import { decodeReply, encodeCommand, wholeState } from '@quorate/member/assembly';
+import type { Done } from '@quorate/replica';
+import { clientUrl, drawKinds, logarithm, skipStaleMembers } from '@quorate/simulator';
+import type { Assembly, MemberRecord, Observer, SimClientProcess, SimMember, SimulationContext } from '@quorate/simulator';
+import type { CoverageCounts, MutationMark } from '../../coverage.ts';
+import type { ProtocolUnderTest } from '../../protocols.ts';
+import { pick } from '../pick.ts';
+import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../workload.ts';
+import { bankAssembly } from './bank-assembly.ts';
+import { BankHistory } from './bank-history.ts';
+import { lastLine, openingBalance } from './bank.ts';
+import type { bankMachine, Receipt } from './bank.ts';
+
+/** The maximum number of pending calls of one client. */
+const lanes = 3;
+/** Few accounts make payments depend on each other. Objects order keys that are integers differently from others. */
+const accounts = ['a', 'b', 'c', '7', '3'];
+
+interface Caller extends SimClientProcess {
+  readonly number: number;
+  readonly client: Client;
+}
+
+/** For an injected bug: returns the answer that a member gives without submitting the command. */
+export type EarlyAnswer = (member: SimMember, command: Uint8Array) => Uint8Array | undefined;
+
+/** Sends payments through the sessions of clients and directly to members, with and without ids, and reads the bank. */
+export class MutationsWorkload implements CheckedWorkload {
+  readonly clients: readonly SimClientProcess[];
+  readonly assembly: Assembly;
+  readonly observer: Observer;
+  readonly commandOf: (patch: Uint8Array) => Uint8Array = lastLine;
+  judgement: HistoryCheckResult | undefined;
+  /** Counts only the calls of clients, because a call at a member may end with its process. */
+  pending = 0;
+  private readonly scene: SimulationContext;
+  private readonly earlyAnswer: EarlyAnswer | undefined;
+  private readonly history: BankHistory;
+  private readonly random: () => number;
+  private readonly unknown = new Map<number, UnknownCall>();
+  private readonly counts: Partial<CoverageCounts> = {};
+  private readonly successes: number[] = [];
+  private calls = 0;
+  private isResting = false;
+
+  constructor(scene: SimulationContext, protocol: ProtocolUnderTest, earlyAnswer?: EarlyAnswer) {
+    const { world, cluster, plan } = scene;
+    this.scene = scene;
+    this.earlyAnswer = earlyAnswer;
+    this.history = new BankHistory(world.ledger);
+    this.random = world.chance.stream(drawKinds.workload, 0);
+    this.clients = Array.from({ length: plan.workload.clients }, () => world.client());
+    this.assembly = bankAssembly(scene, protocol);
+    const reached = ({ id }: MemberRecord): void => {
+      const machine = cluster.member(id).parts?.stateMachine as ReturnType<typeof bankMachine>;
+      this.history.reached(id, machine.state());
+    };
+    this.observer = skipStaleMembers({ applied: reached, restored: reached });
+  }
+
+  begin(): void {
+    const urls = this.scene.cluster.members.map(({ id }) => clientUrl(id));
+    for (const [number, own] of this.clients.entries()) {
+      const { process, transport } = own;
+      const endpoints = urls.map((_, i) => at(urls, (number + i) % urls.length));
+      process.input(() => {
+        const client = createClient({
+          endpoints,
+          transport,
+          host: process.host,
+          codec: runtimeCodec,
+          stallMs: 1000,
+          dialTimeoutMs: 500,
+        });
+        for (let lane = 0; lane < lanes; lane++) this.think({ ...own, number, client });
+      });
+    }
+  }
+
+  rest(): void {
+    this.isResting = true;
+  }
+
+  succeededSince(sinceMs: number): number {
+    return this.successes.filter((calledMs) => calledMs >= sinceMs).length;
+  }
+
+  unknownCalls(): readonly UnknownCall[] {
+    return [...this.unknown.values()];
+  }
+
+  marks(): Partial<CoverageCounts> {
+    const skipped = this.scene.cluster.members.map(
+      ({ replica, lastStatus }) => (replica?.status() ?? lastStatus)?.counters.voided ?? 0,
+    );
+    return { ...this.counts, 'stale patch skipped': Math.max(...skipped) };
+  }
+
+  check(): void {
+    this.history.check();
+    this.judgement = { operations: this.calls, partitions: 1, unknownPartitions: 0 };
+  }
+
+  private think(caller: Caller): void {
+    const { world, plan } = this.scene;
+    // A call of a client comes with one call at a member, on average.
+    const meanMs = (2 * this.clients.length * lanes * 1000) / plan.workload.operationsPerSecond;
+    world.time.at(world.time.nowMs - logarithm(1 - this.random()) * meanMs, () =>
+      caller.process.input(() => {
+        if (this.isResting) return;
+        this.callClient(caller);
+        while (this.random() < 0.5) this.callMembers(caller);
+      }),
+    );
+  }
+
+  private callClient(caller: Caller): void {
+    const [calledMs, { floor }] = [this.scene.world.time.nowMs, this.history];
+    const deadlineMs = caller.process.host.monotonicMs() + this.timeoutMs();
+    const payment = this.random() < 0.75 ? this.payment(caller, 1) : undefined;
+    const done: Done = (error, reply) => {
+      this.pending -= 1;
+      this.think(caller);
+      if (payment !== undefined) {
+        if (error === undefined) this.successes.push(calledMs);
+        payment.done(error, reply);
+      } else if (reply !== undefined) {
+        this.calls += 1;
+        this.history.read(floor, decodeText(reply) ?? '');
+      }
+    };
+    this.pending += 1;
+    if (payment === undefined) caller.client.query(wholeState, { consistency: 'linearizable', deadlineMs }, done);
+    else caller.client.submit(payment.command, deadlineMs, done);
+  }
+
+  /** A payment with an id is sent three times: twice at once, so that the id is in flight, and once later. */
+  private callMembers(caller: Caller): void {
+    const { world, cluster } = this.scene;
+    const delaysMs = this.random() < 0.3 ? [0, 0, this.random() * 1000] : [0];
+    const { call, command, done } = this.payment(caller, delaysMs.length);
+    const options = delaysMs.length > 1 ? { id: `call ${call}` } : undefined;
+    const send = (): void => {
+      const member = pick(cluster.members, this.random());
+      const { process, replica } = member;
+      if (process === undefined) return done(undefined, undefined);
+      process.input(() => {
+        const early = options === undefined ? this.earlyAnswer?.(member, command) : undefined;
+        if (early === undefined) replica?.hooks?.execute?.(command, process.host.monotonicMs() + this.timeoutMs(), options, done);
+        else done(undefined, early);
+      });
+    };
+    for (const delayMs of delaysMs) world.time.at(world.time.nowMs + delayMs, send);
+  }
+
+  /** Draws a payment. `done` takes the result of each attempt, or neither an error nor a reply if it was not sent. */
+  private payment(
+    { number }: Caller,
+    attempts: number,
+  ): { readonly call: number; readonly command: Uint8Array; readonly done: Done } {
+    const { history, unknown } = this;
+    const [call, { floor }] = [++this.calls, history];
+    const order = {
+      call,
+      from: pick(accounts, this.random()),
+      to: pick(accounts, this.random()),
+      amount: Math.floor(this.random() * openingBalance),
+    };
+    unknown.set(call, { process: number, text: `pay ${JSON.stringify(order)}`, calledMs: this.scene.world.time.nowMs });
+    let failures = 0;
+    const done: Done = (error, reply) => {
+      if (reply !== undefined) {
+        if (!unknown.delete(call)) this.count('repeated id answered');
+        history.answered(call, floor, this.receiptOf(reply));
+      } else if (error?.outcome !== 'unknown' && ++failures === attempts) {
+        unknown.delete(call);
+        history.notApplied(call);
+      }
+    };
+    return { call, command: encodeCommand({ type: 'pay', order }), done };
+  }
+
+  private receiptOf(reply: Uint8Array): Receipt {
+    try {
+      return decodeReply(reply) as Receipt;
+    } catch (error) {
+      const { outcome, cause } = error as ConsensusError & { readonly cause?: { readonly receipt?: Receipt } };
+      if (outcome !== 'not-applied' || cause?.receipt === undefined) throw error;
+      this.count('mutation threw halfway');
+      return cause.receipt;
+    }
+  }
+
+  /** Some timeouts are shorter than a fault, so that calls end with an unknown outcome. */
+  private timeoutMs(): number {
+    return 200 + this.random() * 4800;
+  }
+
+  private count(mark: MutationMark): void {
+    this.counts[mark] = (this.counts[mark] ?? 0) + 1;
+  }
+}
