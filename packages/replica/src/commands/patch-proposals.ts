@@ -72,7 +72,8 @@ export class PatchProposals<M> {
     invariant(patches.isOpen && reader.read(envelope) === 'ok', 'only a valid command joins a chain that has begun');
     const claim = claimOf(reader);
     // A small command can have a large patch, which no limit on commands has counted.
-    if (this.isSkipped(claim) || patches.pendingBytes > member.options.limits.core.windowBytes) return notRun;
+    const maxPendingBytes = member.memory.isOverbooked ? 0 : member.options.limits.core.windowBytes;
+    if (this.isSkipped(claim) || patches.pendingBytes > maxPendingBytes) return notRun;
     // Entries of the replica may come between, so these numbers are lower bounds. They still increase along the log.
     const [ordinal, index] = [Math.max(this.ordinal, apply.ordinal) + 1, Math.max(this.index, apply.applied) + 1];
     const stamp = { clusterMs, wallMs, ordinal, index };

@@ -30,6 +30,8 @@ export class MemoryGate<M = unknown> {
   private peerLimits: Map<MemberId, MemoryUse> | undefined;
   private pendingBytes = 0;
   private pendingGrowthBytes = 0;
+  /** How much all commands in flight may add, as of the start of the current batch. */
+  private roomBytes = Infinity;
   /** The member with the least room when the current batch began, if it had none. */
   private full: MemoryLevel | undefined;
   private reserve: DeleteReserve | undefined;
@@ -76,10 +78,16 @@ export class MemoryGate<M = unknown> {
     if (free > overshoot) this.hasWarned = false;
     const room = Math.max(free, 0) + overshoot;
     const { window, isUnknown } = this.meter;
-    let bytes = (room * level.limit.heapBytes - budget.pendingGrowthBytes) / window.growth;
+    this.roomBytes = room * level.limit.heapBytes;
+    let bytes = (this.roomBytes - budget.pendingGrowthBytes) / window.growth;
     if (isOwn && !isUnknown) bytes = Math.min(bytes, room * window.bytes - this.pendingBytes);
     // Each group may have one command in flight, so that a group without a quorum cannot block the others.
     return Math.max(bytes, this.pendingBytes === 0 ? 1 : 0);
+  }
+
+  /** True if the commands in flight have used up the room, which happens within a batch if the leader enlarges them. */
+  get isOverbooked(): boolean {
+    return (this.budget?.pendingGrowthBytes ?? 0) > this.roomBytes;
   }
 
   /** True if the commands of the current batch must pass {@link refusal}. */
