@@ -113,6 +113,11 @@ export function mutationsUnderTest(earlyAnswer?: EarlyAnswer): ServiceUnderTest 
   return {
     name: 'mutations',
     seconds: 20,
+    // A patch fills the smallest message that plans allow. At the full rate, a member that lags would fall ever further behind.
+    adaptPlan: (plan) => ({
+      ...plan,
+      workload: { ...plan.workload, operationsPerSecond: Math.max(plan.workload.operationsPerSecond / 4, 20) },
+    }),
     // The workload assembles the members, with the random numbers of its seed.
     stateMachine: () => bankMachine(() => 0.5),
     // A call that ran twice has two different patches, so the workload checks this itself.
