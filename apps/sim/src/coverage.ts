@@ -6,6 +6,7 @@ import { leaderChanges } from './leader-changes.ts';
 import { lifecycleMarks, memberOnlyMarks } from './lifecycle/lifecycle-marks.ts';
 import type { LifecycleMark } from './lifecycle/lifecycle-marks.ts';
 import { baseWorkload } from './workloads/base-workload.ts';
+import { healthMarks } from './workloads/health/health-marks.ts';
 import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
 import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
 import { runsOnNodes } from './nodes/node-plan.ts';
@@ -129,27 +130,6 @@ const zooKeeperMarks = [
 ] as const;
 
 const mutationMarks = ['mutation threw halfway', 'repeated id answered', 'stale patch skipped'] as const;
-
-const healthMarks = [
-  'acquire refused for a held key',
-  'acquire refused during a lock delay',
-  'session expired',
-  'renewal overtook an expiry',
-  'session ended with a check',
-  'TTL of a check expired',
-  'probe timed out',
-  'critical service deregistered',
-  'node failed',
-  'node of a former member removed',
-  'dead primary replaced',
-  'paused primary replaced',
-  'restarted primary replaced',
-  'requested failover done',
-  'half-done plan finished by a new leader',
-  'plan dropped',
-  'late order met a closed connection',
-  'snapshot installed under a running agent',
-] as const;
 
 const quiesceMarks = [
   'group quiesced',
