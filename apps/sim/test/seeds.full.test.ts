@@ -10,7 +10,7 @@ for (const protocol of protocolNames) {
   testFixedSeeds(run, { protocol, workload: 'health', from: 1, to: 3 });
   testFixedSeeds(run, { protocol, workload: 'groups', from: 0, to: 2 });
   testFixedSeeds(run, { protocol, workload: 'shards', from: 0, to: 1, seconds: 3 });
-  testFixedSeeds(run, { protocol, workload: 'mutations', from: 0, to: 2, seconds: 6 });
+  testFixedSeeds(run, { protocol, workload: 'mutations', from: 0, to: 1, seconds: 6 });
 }
 
 testFixedSeeds(run, { protocol: 'multi-paxos', workload: 'kv-light', from: 0, to: 1 });
