@@ -20,7 +20,13 @@ function draws() {
   return defineState({
     name: 'draws',
     initial: { list: [] as number[] },
-    mutations: { draw: (state) => (state.list = [...state.list, ++runs]) },
+    mutations: {
+      draw: (state) => (state.list = [...state.list, ++runs]),
+      fail(state) {
+        state.list.pop();
+        throw new Error('halfway');
+      },
+    },
   });
 }
 const draw = { type: 'draw' } as const;
@@ -49,6 +55,7 @@ test('mutations continue from a restored backup', async () => {
   await restoreBackup(join(folder, 'backup'), options);
   const restored = await openServer(options);
   onTestFinished(() => restored.close());
+  await expect(restored.execute({ type: 'fail' }, patient)).rejects.toMatchObject({ outcome: 'not-applied' });
   expect(await restored.execute(draw, patient)).toEqual([1, 3]);
 });
 
