@@ -13,6 +13,7 @@ export { hostsWithFaults, processWarnings } from './errors/process-warnings.ts';
 export { withExecute } from './leader-task/while-leader.ts';
 export type { AnyLeadership, TaskOf } from './leader-task/while-leader.ts';
 export type { ResultCopy, Selector } from './state/read-types.ts';
+export { wrappedMutations } from './state/mutations/wrapped-mutations.ts';
 export { whenReady } from './when-ready.ts';
 export { holdingParts } from './options/hold-parts.ts';
 export { protocolsRule, readyMadePart } from './options/member-options.ts';
