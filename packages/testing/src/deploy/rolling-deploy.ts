@@ -14,6 +14,7 @@ const clients = 4;
 const pauseMs = 20;
 const maxReadRounds = 500;
 const advice = 'Keep what the old commands do, raise "version", and make the change only if stamp.version has that value.';
+const moveAdvice = 'Mutations run as commands while a member has "commands", so this deploy must change nothing else.';
 
 /** One call of a test cluster's `deploy`. */
 export class RollingDeploy {
@@ -76,6 +77,9 @@ export class RollingDeploy {
   #beginChecks(first: MemberMachine, json: string): void {
     const { state } = this.#options;
     if (first.state === undefined || state === undefined) return;
+    const [had, has] = [first.state.runsOnLeader === true, state.runsOnLeader === true];
+    // Only the leader runs a mutation, so the two programs need not agree.
+    if (had && has) return;
     const { machine, ordinal, applied, clusterMs } = first.handle().status();
     const version = machine.versionInForce;
     const pair = new CodeComparison(first.state, state, json, version);
@@ -84,7 +88,8 @@ export class RollingDeploy {
       const nowMs = clusterMs + count * pauseMs;
       const stamp = { version, ordinal: ordinal + count, index: applied + count, clusterMs: nowMs, wallMs: nowMs };
       const difference = pair.differenceOf(command, stamp);
-      if (difference !== undefined) throw failed(`the deploy changes history: ${difference}. ${advice}`);
+      if (difference !== undefined)
+        throw failed(`the deploy changes history: ${difference}. ${had || has ? moveAdvice : advice}`);
     };
   }
 
@@ -132,9 +137,9 @@ export class RollingDeploy {
       at(this.#calls, client).push({ ...call, endMs: time.now(), outcome: 'applied', reply });
       return undefined;
     } catch (error) {
-      const { code, outcome, message } = error as ConsensusError;
+      const { code, outcome, message, cause } = error as ConsensusError;
       if (code === 'E_USAGE') throw error;
-      at(this.#calls, client).push({ ...call, endMs: time.now(), outcome, code });
+      at(this.#calls, client).push({ ...call, endMs: time.now(), outcome, code, ...(cause !== undefined && { cause }) });
       return message;
     }
   }

@@ -17,7 +17,7 @@ export function fuzz<Machine extends StateMachine>(options: MachineFuzzOptions<M
 /**
  * Runs a state on simulated clusters under random faults, with commands from `command`. Beside your `invariant` and `history`, it
  * checks that `apply` is deterministic and never throws, that the state survives snapshots, and that no command is lost or repeated.
- * It uses no real timer, and runs the same seeds each time.
+ * A mutation may be random, and may throw: its call is then `not-applied`. `fuzz` uses no real timer, and runs the same seeds each time.
  *
  * Rejects with a {@link FuzzError} at the first failure, after shrinking it, and with `E_USAGE` if an option is invalid or no
  * command was ever applied.
@@ -39,16 +39,20 @@ export async function fuzz(options: unknown): Promise<FuzzResult> {
   const { replay, firstSeed, seeds, seconds } = fuzzer.options;
   if (replay !== undefined) return replayed(fuzzer, replay);
   let total = nothing;
+  let thrown: unknown;
   for (let i = 0; i < seeds; i++) {
     const protocol = fuzzer.protocolOf(firstSeed + i);
     const plan = fuzzer.planOf(protocol, firstSeed + i, seconds);
     const run = fuzzer.run(protocol, plan);
     if (run.violations.length > 0) throw await shrunkFailure(fuzzer, { protocol, plan, run });
     total = added(total, run);
+    thrown ??= run.calls.find(({ cause }) => cause !== undefined)?.cause;
   }
   const leftOut = fuzzer.leftOut();
   if (total.commands > 0) return { ...total, ...(leftOut.length > 0 && { leftOut }) };
-  throw argumentError('no command was applied, so nothing was tested. Let command return commands that prepare accepts.');
+  const why =
+    thrown instanceof Error ? `The first mutation threw ${String(thrown)}` : 'Let command return commands that prepare accepts.';
+  throw argumentError(`no command was applied, so nothing was tested. ${why}`);
 }
 
 const nothing: FuzzResult = { seeds: 0, commands: 0, unknown: 0, faults: 0 };

@@ -24,8 +24,14 @@ type Call<Type, Command, Reply> = {
   readonly startMs: number;
   readonly endMs: number;
 } & (
-  | { readonly outcome: 'applied'; readonly reply: Reply; readonly code?: undefined }
-  | { readonly outcome: 'unknown' | 'not-applied'; readonly reply?: undefined; readonly code: string }
+  | { readonly outcome: 'applied'; readonly reply: Reply; readonly code?: undefined; readonly cause?: undefined }
+  | {
+      readonly outcome: 'unknown' | 'not-applied';
+      readonly reply?: undefined;
+      readonly code: string;
+      /** A copy of what the mutation threw, if it did. */
+      readonly cause?: unknown;
+    }
 );
 
 /** The client that is about to send a command. It sends one command at a time. */

@@ -33,3 +33,14 @@ export function randomOf(next: () => number): Random {
     bytes: (length) => Uint8Array.from({ length }, () => integer(0, 255)),
   };
 }
+
+/** Runs a function while `Math.random` draws from `random`. */
+export function withMathRandom<Result>(random: Random, run: () => Result): Result {
+  const real: unknown = Reflect.get(Math, 'random');
+  Reflect.set(Math, 'random', () => random.number());
+  try {
+    return run();
+  } finally {
+    Reflect.set(Math, 'random', real);
+  }
+}

@@ -4,13 +4,13 @@ import { drawKinds } from '@quorate/simulator';
 import type { Observer, PlannedCall, SimulationContext, Workload } from '@quorate/simulator';
 import { valueText } from '../failure/value-text.ts';
 import type { FuzzCall } from '../options.ts';
-import { randomOf } from '../random.ts';
+import { type Random, randomOf, withMathRandom } from '../random.ts';
 import type { ResolvedFuzzOptions } from '../resolve-options.ts';
 import { Clients } from '../simulation/clients.ts';
 import { attempt, check, Finding, refusePromise } from './finding.ts';
 import { areEqual, Model } from './model.ts';
 import { leaderTask, numbered, numberedMachine } from './numbered-machine.ts';
-import type { Subject } from './subject.ts';
+import { refusalIn, type Subject } from './subject.ts';
 
 /** A command of a client or of a leader task, and what became of it. */
 export interface CommandRecord {
@@ -21,6 +21,9 @@ export interface CommandRecord {
   /** The position among the applied commands, from 1. */
   position?: number;
   reply?: Uint8Array;
+  /** The error of a mutation that has a position, but has changed nothing. */
+  refusal?: ConsensusError | undefined;
+  readonly random?: Random;
   /** What the client learned, once the call has ended. */
   call?: FuzzCall<unknown, unknown>;
 }
@@ -33,8 +36,6 @@ export class FuzzRun implements Workload {
   /** In the order of their starts. */
   readonly commands: CommandRecord[] = [];
   readonly faults: { readonly atMs: number; readonly text: string }[] = [];
-  /** The number of commands that were applied. */
-  applied = 0;
   readonly observer: Observer = {
     struck: ({ kind, forMs }, target) => {
       const text = `${kind}, n${target}${forMs > 0 ? `, for ${Math.round(forMs)} ms` : ''}`;
@@ -46,6 +47,7 @@ export class FuzzRun implements Workload {
   private readonly byId = new Map<number, CommandRecord>();
   private readonly byClient: FuzzCall<unknown, unknown>[][];
   private appliedIndex = 0;
+  private position = 0;
 
   constructor(subject: Subject, options: ResolvedFuzzOptions, scene: SimulationContext) {
     this.subject = subject;
@@ -61,6 +63,11 @@ export class FuzzRun implements Workload {
 
   get clients(): Workload['clients'] {
     return this.senders.processes;
+  }
+
+  /** The number of commands that were applied. */
+  get applied(): number {
+    return this.commands.filter(isApplied).length;
   }
 
   get pending(): number {
@@ -99,7 +106,11 @@ export class FuzzRun implements Workload {
     const machine = this.subject.create(name);
     const hash = (): number | undefined => attempt('whole-snapshots', 'hashing the state', () => machine.stateHash?.());
     return {
-      ...numberedMachine(machine, (id, command, stamp) => this.guarded(() => this.applying(id, command, stamp))),
+      ...numberedMachine(
+        machine,
+        (id, command, stamp) => this.guarded(() => this.applying(id, command, stamp)),
+        (id, run) => this.preparing(id, run),
+      ),
       stateHash: () => this.guarded(hash) ?? 0,
     };
   }
@@ -130,10 +141,16 @@ export class FuzzRun implements Workload {
     if (drawn === undefined) return undefined;
     refusePromise('process', 'command', drawn);
     const bytes = attempt('process', 'encoding the result of command', () => subject.encodeCommand(drawn));
-    const record = { client, command: subject.decodeCommand(bytes), startMs: this.nowMs };
+    const record = { client, command: subject.decodeCommand(bytes), startMs: this.nowMs, random };
     this.commands.push(record);
     this.byId.set(id, record);
     return numbered(id, bytes);
+  }
+
+  /** A mutation goes on with the random numbers of its call, so that a failure can be shrunk and replayed. */
+  private preparing(id: number, run: () => Uint8Array): Uint8Array {
+    const random = this.byId.get(id)?.random;
+    return this.subject.hasMutations && random !== undefined ? withMathRandom(random, run) : run();
   }
 
   /** Gives the model each command when the first member applies it. */
@@ -146,35 +163,47 @@ export class FuzzRun implements Workload {
     if (record === undefined) throw new Finding('true-replies', `entry ${stamp.index} holds a command that no client sent`);
     if (record.position !== undefined)
       throw new Finding('exactly-once', `${valueText(record.command)} was sent once, but applied again at entry ${stamp.index}`);
-    record.position = ++this.applied;
-    this.model.apply(command, stamp, (reply) => (record.reply = reply));
-    if (record.call?.outcome === 'not-applied') throw appliedAnyway(record);
+    record.position = ++this.position;
+    const replied = (reply: Uint8Array): void => {
+      record.reply = reply;
+      record.refusal = refusalIn(this.subject, reply);
+    };
+    this.model.apply(command, stamp, { sent: record.command, replied });
+    if (record.call?.outcome === 'not-applied' && isApplied(record)) throw appliedAnyway(record);
   }
 
   private end(id: number, error: ConsensusError | undefined, reply: Uint8Array): void {
     const record = this.byId.get(id) as CommandRecord;
     const ended = this.endedNow(record);
-    if (error === undefined) record.call = { ...ended, outcome: 'applied', reply: this.checkedReply(record, reply) };
+    const refusal =
+      error === undefined && record.reply !== undefined && areEqual(record.reply, reply) ? record.refusal : undefined;
+    if (refusal !== undefined) record.call = { ...ended, outcome: 'not-applied', code: refusal.code, cause: refusal.cause };
+    else if (error === undefined) record.call = { ...ended, outcome: 'applied', reply: this.checkedReply(record, reply) };
     else record.call = { ...ended, outcome: error.outcome === 'not-applied' ? 'not-applied' : 'unknown', code: error.code };
     at(this.byClient, ended.client).push(record.call);
-    if (record.call.outcome === 'not-applied' && record.position !== undefined) throw appliedAnyway(record);
+    if (record.call.outcome === 'not-applied' && isApplied(record)) throw appliedAnyway(record);
   }
 
   private endedNow({
     client = 0,
     command,
     startMs,
-  }: CommandRecord): Omit<FuzzCall<unknown, unknown>, 'outcome' | 'reply' | 'code'> {
+  }: CommandRecord): Omit<FuzzCall<unknown, unknown>, 'outcome' | 'reply' | 'code' | 'cause'> {
     return { client, type: (command as { readonly type?: unknown } | null)?.type, command, startMs, endMs: this.nowMs };
   }
 
-  private checkedReply({ command, reply: expected }: CommandRecord, bytes: Uint8Array): unknown {
-    if (expected === undefined) throw new Finding('true-replies', `${valueText(command)} was acknowledged, but never applied`);
+  private checkedReply({ command, reply: expected, refusal }: CommandRecord, bytes: Uint8Array): unknown {
+    if (expected === undefined || refusal !== undefined)
+      throw new Finding('true-replies', `${valueText(command)} was acknowledged, but never applied`);
     const reply = attempt('true-replies', 'decoding a reply', () => this.subject.decodeReply(bytes));
     if (areEqual(expected, bytes)) return reply;
     const replies = `${valueText(reply)}, but the committed commands give ${valueText(this.subject.decodeReply(expected))}`;
     throw new Finding('true-replies', `the reply to ${valueText(command)} was ${replies}`);
   }
+}
+
+function isApplied({ position, refusal }: CommandRecord): boolean {
+  return position !== undefined && refusal === undefined;
 }
 
 function appliedAnyway({ command, call }: CommandRecord): Finding {

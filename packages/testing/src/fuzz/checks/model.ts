@@ -5,7 +5,7 @@ import { firstDifference, valueText } from '../failure/value-text.ts';
 import type { ResolvedFuzzOptions } from '../resolve-options.ts';
 import { attempt, check, Finding, refusePromise } from './finding.ts';
 import { withLaterClock } from './later-clock.ts';
-import type { Subject } from './subject.ts';
+import { refusalIn, type Subject } from './subject.ts';
 
 /** States are compared after each command up to this size, and less often in proportion beyond it, to bound the cost. */
 const comparedBytes = 512;
@@ -55,7 +55,9 @@ export class Model {
 
   /** The state for the user's checks. */
   get state(): unknown {
-    return this.subject.stateOf(this.shown);
+    const state = this.subject.stateOf(this.shown);
+    // A patch names positions, so it would not fit a list that a check has sorted.
+    return this.subject.hasMutations ? JSON.parse(JSON.stringify(state)) : state;
   }
 
   /** The state for a report, if it can be printed. */
@@ -63,11 +65,15 @@ export class Model {
     return this.subject.isPlain ? valueText(this.subject.stateOf(this.reference), 1000) : undefined;
   }
 
-  /** Applies a command, and passes on its reply before it checks anything. Throws a {@link Finding} if a check fails. */
-  apply(command: Uint8Array, stamp: Stamp, replied: (reply: Uint8Array) => void): void {
+  /**
+   * Applies a command, or the patch of the mutation that a client has `sent`, and passes on its reply before it checks anything. Throws a
+   * {@link Finding} if a check fails.
+   */
+  apply(command: Uint8Array, stamp: Stamp, { sent, replied }: { sent: unknown; replied: (reply: Uint8Array) => void }): void {
     this.activate(stamp.version ?? 1);
     const output = applyTo(this.reference, new Uint8Array(command), stamp);
-    const reply = this.replyOf(output);
+    const isRefused = refusalIn(this.subject, output.reply) !== undefined;
+    const reply = isRefused ? undefined : this.replyOf(output);
     replied(output.reply);
     const lent = new Uint8Array(command);
     const again = withLaterClock(() => applyTo(this.twin, lent, stamp));
@@ -82,8 +88,8 @@ export class Model {
     if (afterRestore !== undefined) this.compareOutputs(this.restoreCheck, output, afterRestore);
     const { invariant, subject, restored } = this;
     applyTo(this.shown, new Uint8Array(command), stamp);
-    if (invariant === undefined) return;
-    const last = { command: subject.decodeCommand(command), reply, stamp };
+    if (invariant === undefined || isRefused) return;
+    const last = { command: subject.hasMutations ? sent : subject.decodeCommand(command), reply, stamp };
     check('state-invariant', 'the invariant', () => invariant(this.state, last));
     if (!subject.isPlain && restored !== undefined)
       check('whole-snapshots', 'after a restore from a snapshot, the invariant', () => invariant(restored, last));

@@ -1,5 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { Stamp, StateMachine, Tenure } from '@quorate/interface';
+import { wrappedMutations } from '@quorate/member/internal';
 
 const headBytes = 4;
 
@@ -20,15 +21,19 @@ function numberOf(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
 }
 
-/** Wraps a state machine for {@link numbered} commands. `applying` sees each of the user's commands just before the machine does. */
+/**
+ * Wraps a state machine for {@link numbered} commands. `applying` sees each of the user's commands or patches just before the machine does,
+ * and `preparing` surrounds each call of its `prepare`.
+ */
 export function numberedMachine(
   machine: StateMachine,
   applying: (id: number, command: Uint8Array, stamp: Stamp) => void,
+  preparing: (id: number, run: () => Uint8Array) => Uint8Array,
 ): StateMachine {
   invariant(machine.durable === undefined, 'a state on disk must be given as one of EngineCopies');
   const prepare = machine.prepare?.bind(machine);
   const duties = machine.duties?.bind(machine);
-  return {
+  const wrapper: StateMachine = {
     name: machine.name,
     version: machine.version,
     apply(bytes, stamp, out) {
@@ -42,8 +47,12 @@ export function numberedMachine(
     snapshot: (version) => machine.snapshot(version),
     restore: (version) => machine.restore(version),
     ...(prepare && {
-      prepare: (bytes, stamp) =>
-        numberOf(bytes) === noop ? bytes : numbered(numberOf(bytes), prepare(bytes.subarray(headBytes), stamp)),
+      prepare(bytes, stamp) {
+        const id = numberOf(bytes);
+        if (id === noop) return bytes;
+        const prepared = preparing(id, () => prepare(bytes.subarray(headBytes), stamp));
+        return numbered(id, prepared);
+      },
     }),
     ...(duties && { duties: (tenure) => duties(tenure && numberedTenure(tenure)) }),
     ...(machine.read && { read: machine.read.bind(machine) }),
@@ -52,6 +61,11 @@ export function numberedMachine(
     usesTime: machine.usesTime,
     ...(machine.snapshotBytes && { snapshotBytes: machine.snapshotBytes.bind(machine) }),
   };
+  return { ...wrapper, ...wrappedMutations(machine, { prepare: wrapper.prepare?.bind(wrapper), unwrap }) };
+}
+
+function unwrap(bytes: Uint8Array): Uint8Array | undefined {
+  return numberOf(bytes) === noop ? undefined : bytes.subarray(headBytes);
 }
 
 function numberedTenure(tenure: Tenure): Tenure {

@@ -1,5 +1,5 @@
 import { argumentError, decodeText, describeValue, isBytes } from '@quorate/interface';
-import type { StateMachine } from '@quorate/interface';
+import type { ConsensusError, StateMachine } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
 import { decodeReply, encodeCommand, plainMachine } from '@quorate/member/assembly';
 import { createFor } from '../../engines/machine-factory.ts';
@@ -11,6 +11,8 @@ export interface Subject {
   readonly name: string;
   /** True for a plain state, whose fingerprint is its JSON. */
   readonly isPlain: boolean;
+  /** True if the log holds patches instead of commands. */
+  readonly hasMutations: boolean;
   /** Returns an empty state machine. The last one with this name is not used any more. */
   create(name: string): StateMachine;
   /** Ends a run. */
@@ -26,12 +28,24 @@ export interface Subject {
   decodeReply(bytes: Uint8Array): unknown;
 }
 
+/** Returns the error in the reply of a mutation that has failed, and so has changed nothing. */
+export function refusalIn(subject: Subject, reply: Uint8Array): ConsensusError | undefined {
+  try {
+    if (subject.hasMutations) subject.decodeReply(reply);
+    return undefined;
+  } catch (error) {
+    // Any other error comes again when the reply is decoded.
+    return (error as ConsensusError).outcome === 'not-applied' ? (error as ConsensusError) : undefined;
+  }
+}
+
 /** The subject for the option `state`. */
 export function plainSubject(definition: StateDefinition<object, unknown, unknown>): Subject {
   const stateOf = (machine: StateMachine): unknown => (machine as ReturnType<typeof plainMachine>).state();
   return {
     name: definition.name,
     isPlain: true,
+    hasMutations: definition.runsOnLeader === true,
     create: () => plainMachine(definition),
     stateOf,
     fingerprint: (machine) => JSON.stringify(stateOf(machine)),
@@ -54,6 +68,7 @@ export function machineSubject(factory: StateMachineFactory): Subject {
   return {
     name: String(first?.name),
     isPlain: false,
+    hasMutations: false,
     create: (name) => engines?.create(name) ?? create(name),
     release: () => engines?.release(),
     stateOf: (machine) => machine,

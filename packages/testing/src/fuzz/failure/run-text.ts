@@ -29,7 +29,8 @@ export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-function outcomeText({ position, reply, call }: CommandRecord, { subject }: FuzzRun): string {
+function outcomeText({ position, reply, refusal, call }: CommandRecord, { subject }: FuzzRun): string {
+  if (refusal !== undefined) return `#${position} ${refusal.message}`;
   const result = reply === undefined ? 'failed' : `→ ${valueText(subject.decodeReply(reply))}`;
   const fact = position === undefined ? 'not applied' : `#${position} ${result}`;
   if (call === undefined || call.outcome === 'applied') return fact;

@@ -1,0 +1,29 @@
+import { defineState } from '@quorate/member';
+import { expect, test } from 'vitest';
+import { type Random, testCluster } from '../../src/index.ts';
+import { lottery } from '../fuzz/fixtures/lottery.ts';
+
+test('mutations that are random and throw may change in a deploy', async () => {
+  await using cluster = await testCluster({ state: lottery(1) });
+  const client = cluster.connect();
+  const number = await client.execute({ type: 'buy', stake: 2 });
+  const refusal = { outcome: 'not-applied', cause: { name: 'RangeError' } };
+  await expect(client.execute({ type: 'buy', stake: 1 })).rejects.toMatchObject(refusal);
+
+  const command = (random: Random) => ({ type: 'buy', stake: random.integer(1, 4) }) as const;
+  await cluster.deploy({ state: lottery(2), command, commandsPerStep: 8 });
+  const { tickets, sold } = await cluster.members.n1.read((state) => state);
+  expect([tickets[0], tickets.at(-1), tickets.length]).toMatchObject([{ number, price: 1 }, { price: 2 }, sold]);
+});
+
+test('the move from commands to mutations can be rolled back, and must change nothing else', async () => {
+  const base = { name: 'fees', initial: { total: 0 } };
+  const charging = (fee: number) => ({ charge: (state: { total: number }) => (state.total += fee) });
+  const load = { command: () => ({ type: 'charge' }) as const, commandsPerStep: 8 };
+  const released = defineState({ ...base, commands: charging(1) });
+  await using cluster = await testCluster({ state: released });
+  await cluster.deploy({ ...load, state: defineState({ ...base, mutations: charging(1) }) });
+  await cluster.deploy({ ...load, state: released });
+  const changed = defineState({ ...base, mutations: charging(2) });
+  await expect(cluster.deploy({ ...load, state: changed })).rejects.toThrow('must change nothing else');
+});

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { fuzz, type FuzzError, type Random } from '../../src/index.ts';
+import { lottery } from './fixtures/lottery.ts';
+
+const options = {
+  state: lottery(1),
+  command: (random: Random) => ({ type: 'buy', stake: random.integer(1, 4) }) as const,
+  seconds: 2,
+};
+
+test('mutations may be random, read the clock and throw', async () => {
+  const thrown = new Set<string>();
+  let sold = 0;
+  const { commands } = await fuzz({
+    ...options,
+    seeds: 3,
+    // A check may change what it is shown.
+    invariant: (state, { command, reply }) =>
+      command.stake % 2 === 0 && state.tickets.length === state.sold && state.tickets.pop()?.number === reply,
+    history(calls, state) {
+      sold += state.sold;
+      for (const call of calls) if (call.outcome === 'not-applied') thrown.add(String(call.cause));
+      return calls.every(({ command, outcome }) => command.stake % 2 === 0 || outcome !== 'applied');
+    },
+  });
+  expect(commands).toBe(sold);
+  expect(thrown).toContain('RangeError: odd stake');
+});
+
+test('a failure that depends on Math.random in a mutation can be replayed', async () => {
+  const failure = (more: object): Promise<FuzzError> =>
+    fuzz({ ...options, shrinkRuns: 4, invariant: (_, { reply }) => expect(reply).toBeLessThan(0.9), ...more }).then(
+      () => expect.unreachable(),
+      (error: unknown) => error as FuzzError,
+    );
+  const { replay, message } = await failure({});
+  expect(message).toMatch(/^.*expected 0\.9\d+/u);
+  expect((await failure({ replay })).message.split('\n')[0]).toBe(message.split('\n')[0]);
+});
+
+test('a mutation that always throws is reported', async () => {
+  const run = fuzz({ ...options, seeds: 1, command: () => ({ type: 'buy', stake: 1 }) });
+  await expect(run).rejects.toThrow(/nothing was tested.*odd stake/u);
+});
