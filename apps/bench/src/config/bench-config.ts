@@ -30,7 +30,10 @@ export type Workload<Command = unknown> = BuiltInWorkload | StateWorkload<Comman
 /** The workloads of the key-value store and of the lock service. */
 export type BuiltInWorkload = 'put' | 'mixed' | 'read' | `ycsb-${'a' | 'b' | 'c' | 'f'}` | 'lock' | 'lock-handover';
 
-/** A workload on a plain-data state. If `command` or the state's `apply` throws, the workload is reported as faulty. */
+/**
+ * A workload on a plain-data state. If `command` or the state's `apply` throws, the workload is reported as faulty. A mutation that throws
+ * counts as an operation, unless the first 100 all do.
+ */
 export interface StateWorkload<Command = unknown> {
   readonly state: StateDefinition<object, Command, unknown>;
   /** Returns the next command. */

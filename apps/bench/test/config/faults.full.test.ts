@@ -83,6 +83,7 @@ it('blames a workload for its own faults, and keeps the figures of the system', 
     prepare: like(/^workload threw: .*injected/u),
     command: like(/^workload threw: .*creating a command failed: Error: injected/u),
     machine: like(/^workload threw: .*E_STATE_MACHINE/u),
+    refused: like(/^workload threw: .*a mutation of dice failed.*injected/u),
   });
-  expect(run.cells.map(({ workload }) => workload.name)).toEqual(['counter']);
+  expect(run.cells.map(({ workload }) => workload.name)).toEqual(['counter', 'dice']);
 }, 120_000);

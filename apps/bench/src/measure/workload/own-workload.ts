@@ -1,4 +1,4 @@
-import type { StateMachine } from '@quorate/interface';
+import type { ConsensusError, StateMachine } from '@quorate/interface';
 import { decodeReply, encodeCommand, plainMachine } from '@quorate/member/assembly';
 import type { OperationContext, StateMachineWorkload, StateWorkload } from '../../config/bench-config.ts';
 import { shown } from '../../config/check-config.ts';
@@ -16,6 +16,9 @@ export interface LoadedWorkload extends Workload {
 
 /** The errors that an operation itself causes, whatever the system. */
 const ownErrors: ReadonlySet<string> = new Set(['E_STATE_MACHINE', 'E_TOO_LARGE', 'E_USAGE']);
+
+/** If so many mutations throw before any succeeds, the workload has a mistake. */
+const maxFirstRefusals = 100;
 
 /** Loads a workload from its config. */
 export async function ownWorkload(name: string, own: OwnWorkload): Promise<LoadedWorkload> {
@@ -59,17 +62,28 @@ interface Source {
   readonly stateMachine: () => StateMachine;
   readonly command: (context: OperationContext) => Uint8Array;
   readonly read: (context: OperationContext) => Uint8Array;
-  /** Throws if the reply reports an exception. */
+  /** Throws if the reply reports a mistake in the workload. */
   readonly checkReply: (reply: Uint8Array) => void;
 }
 
 function stateSource(workload: StateWorkload): Source {
+  let refusalsLeft = maxFirstRefusals;
   return {
     stateMachine: () => plainMachine(workload.state),
     command: (context) => encodeCommand(workload.command(context)),
     // An empty request is a read barrier, and has an empty reply.
     read: () => new Uint8Array(0),
-    checkReply: (reply) => void (reply.length > 0 && decodeReply(reply)),
+    checkReply(reply) {
+      if (reply.length === 0) return;
+      try {
+        decodeReply(reply);
+        refusalsLeft = Infinity;
+      } catch (error) {
+        // A mutation refuses by throwing. That answer goes through the log, so it counts as an operation.
+        const { code, outcome } = error as ConsensusError;
+        if (code !== 'E_STATE_MACHINE' || outcome !== 'not-applied' || --refusalsLeft <= 0) throw error;
+      }
+    },
   };
 }
 

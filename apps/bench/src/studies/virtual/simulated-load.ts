@@ -1,6 +1,7 @@
 import { decodeText } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import { kvStateMachine } from '@quorate/kv/state-machine';
+import { wrappedMutations } from '@quorate/member/internal';
 import { burst } from '@quorate/playground/internal';
 import type { WorkloadDescription } from '../../config/describe-config.ts';
 import { errorText, Fault } from '../../measure/faults.ts';
@@ -62,8 +63,14 @@ function ignoringBursts(machine: StateMachine): StateMachine {
     grows: () => false,
     apply: () => undefined,
   };
+  const prepare = machine.prepare?.bind(machine);
+  const forMutations = wrappedMutations(machine, {
+    prepare: prepare && ((command, stamp) => (isFiller(command) ? command : prepare(command, stamp))),
+    unwrap: (entry) => (isFiller(entry) ? undefined : entry),
+  });
   return new Proxy({} as StateMachine, {
     get(_target, field): unknown {
+      if (Object.hasOwn(forMutations, field)) return Reflect.get(forMutations, field);
       const value: unknown = Reflect.get(machine, field);
       if (typeof value !== 'function') return value;
       return (...args: unknown[]): unknown => Reflect.apply((isFiller(args[0]) && instead[field]) || value, machine, args);
