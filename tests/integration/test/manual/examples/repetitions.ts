@@ -46,7 +46,7 @@ export const repeatedOnMembers: Example = {
   name: 'the stack with command ids',
   source: () => `${embedding("name: 'stack'")}
     const member = await openMember({ state: stack });
-    offer(async (given) => { const crypto = { randomUUID: () => given }; ${embedding('{ id }')} return size; });`,
+    offer(async (given) => { const crypto = { randomUUID: () => given }; ${embedding(', { id })')} return size; });`,
   run: (trial) => appliesOnce(trial, (launch) => trial.startMembers(launch)),
   bugs: [withoutId, { replace: ['push(item)', 'push(item, item)'], breaks: 'each command is applied once' }],
 };
