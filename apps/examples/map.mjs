@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
-import { openMember } from '@quorate/server';
+import { defineState, openMember } from '@quorate/server';
 import { tcpTransport } from '@quorate/transport-tcp';
 import { zab } from '@quorate/zab';
 
@@ -33,13 +33,15 @@ const member = await openMember({
   directory: `map-${protocol}-${name}.quorate`,
   core: protocols[protocol](),
   transport: createTransport({ listen: [members[name]] }),
-  state: {
+  state: defineState({
     name: 'map',
     initial: {},
-    apply(state, { key, value }) {
-      state[`key ${key}`] = value;
+    mutations: {
+      set(state, { key, value }) {
+        state[`key ${key}`] = value;
+      },
     },
-  },
+  }),
 });
 process.once('SIGINT', async () => {
   await member.close();
@@ -50,7 +52,7 @@ console.log(`${name} is open, with ${protocol} over ${transport}`);
 for await (const line of createInterface({ input: process.stdin })) {
   const [key, value] = line.split(' ');
   try {
-    if (value !== undefined) await member.execute({ key, value });
+    if (value !== undefined) await member.execute({ type: 'set', key, value });
     console.log(`${name}: ${key} is ${await member.read((state) => state[`key ${key}`])}`);
   } catch (error) {
     // A call can fail while the leader changes. Exiting would cost the cluster a second member.

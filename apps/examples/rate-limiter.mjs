@@ -3,36 +3,38 @@
 //   node apps/examples/start.mjs rate-limiter
 //   curl 'http://127.0.0.1:7021/?client=alice'
 import { createServer } from 'node:http';
-import { openMember } from '@quorate/server';
+import { defineState, openMember } from '@quorate/server';
 
 const name = process.argv[2] ?? 'n1';
 const member = await openMember({
   name,
   members: { n1: 'tcp://127.0.0.1:7001', n2: 'tcp://127.0.0.1:7002', n3: 'tcp://127.0.0.1:7003' },
   directory: `sliding-rate-limiter-${name}.quorate`,
-  state: {
+  state: defineState({
     name: 'rate-limiter',
     initial: { recent: [], counts: {} },
-    // `clusterMs` is the same on all members, unlike their own clocks.
-    apply({ recent, counts }, { client }, { clusterMs }) {
-      while (recent[0]?.atMs <= clusterMs - 10_000) {
-        const { key } = recent.shift();
-        if (--counts[key] === 0) delete counts[key];
-      }
-      // The prefix keeps names such as "constructor", which every object has, from being misread as entries.
-      const key = `client ${client}`;
-      if (counts[key] >= 5) return false;
-      counts[key] = (counts[key] ?? 0) + 1;
-      recent.push({ key, atMs: clusterMs });
-      return true;
+    mutations: {
+      // Unlike `Date.now()`, `clusterMs` does not jump when a member with another clock becomes the leader.
+      admit({ recent, counts }, { client }, { clusterMs }) {
+        while (recent[0]?.atMs <= clusterMs - 10_000) {
+          const { key } = recent.shift();
+          if (--counts[key] === 0) delete counts[key];
+        }
+        // The prefix keeps names such as "constructor", which every object has, from being misread as entries.
+        const key = `client ${client}`;
+        if (counts[key] >= 5) return false;
+        counts[key] = (counts[key] ?? 0) + 1;
+        recent.push({ key, atMs: clusterMs });
+        return true;
+      },
     },
-  },
+  }),
 });
 
 const server = createServer(async (request, response) => {
   const client = new URL(request.url, 'http://localhost').searchParams.get('client') ?? '';
   try {
-    const isAllowed = await member.execute({ client });
+    const isAllowed = await member.execute({ type: 'admit', client });
     response.writeHead(isAllowed ? 200 : 429).end(isAllowed ? 'Welcome.\n' : 'Too many requests.\n');
   } catch (error) {
     response.writeHead(503).end(`${error.message}\n`);

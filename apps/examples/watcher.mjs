@@ -2,27 +2,32 @@
 //
 //   node apps/examples/start.mjs watcher
 import { createInterface } from 'node:readline';
-import { openMember } from '@quorate/server';
+import { defineState, openMember } from '@quorate/server';
 
 const name = process.argv[2] ?? 'n1';
 const member = await openMember({
   name,
   members: { n1: 'tcp://127.0.0.1:7001', n2: 'tcp://127.0.0.1:7002', n3: 'tcp://127.0.0.1:7003' },
   directory: `watcher-${name}.quorate`,
-  state: {
+  state: defineState({
     name: 'watcher',
     initial: { color: 'red' },
-    apply(state, { color, by }, _stamp, out) {
-      out.emit({ by, from: state.color });
-      state.color = color;
+    mutations: {
+      paint(state, { color, by }, _stamp, out) {
+        out.emit({ by, from: state.color });
+        state.color = color;
+      },
     },
-  },
+  }),
 });
 process.once('SIGINT', async () => {
   await member.close();
   process.exit();
 });
-createInterface({ input: process.stdin }).on('line', (color) => void member.execute({ color, by: name }).catch(console.error));
+createInterface({ input: process.stdin }).on(
+  'line',
+  (color) => void member.execute({ type: 'paint', color, by: name }).catch(console.error),
+);
 
 async function showColors() {
   for await (const color of member.watch((state) => state.color)) console.log(`${name}: the color is ${color}`);

@@ -9,7 +9,7 @@ import { freePorts } from '../fixtures/member.ts';
 const queue = defineState({
   name: 'queue',
   initial: { jobs: [] as string[], done: 0 },
-  commands: {
+  mutations: {
     push(state, { job }: { job: string }, _stamp, out: Output<{ pushed: string }>) {
       state.jobs.push(job);
       out.emit({ pushed: job });

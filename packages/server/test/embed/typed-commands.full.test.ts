@@ -9,7 +9,7 @@ import { freePorts } from '../fixtures/member.ts';
 const stack = defineState({
   name: 'stack',
   initial: { items: [] as string[] },
-  commands: {
+  mutations: {
     push: (state, { item }: { item: string }) => state.items.push(item),
     pop: (state) => state.items.pop(),
   },
@@ -79,7 +79,7 @@ test('the example of the guide runs a typed query', async () => {
   const users = defineState({
     name: 'users',
     initial: { names: [] as string[] },
-    commands: { add: (state, { name }: { name: string }) => state.names.push(name) - 1 },
+    mutations: { add: (state, { name }: { name: string }) => state.names.push(name) - 1 },
     queries: { name: (state, { id }: { id: number }) => state.names[id] },
   });
   await using member = await openMember({ ...options, state: users });
