@@ -37,7 +37,7 @@ const member = await openMember({
     name: 'map',
     initial: {},
     mutations: {
-      set(state, { key, value }) {
+      set(state, /** @type {{ key: string, value: string }} */ { key, value }) {
         state[`key ${key}`] = value;
       },
     },

@@ -15,7 +15,7 @@ const member = await openMember({
     initial: { recent: [], counts: {} },
     mutations: {
       // Unlike `Date.now()`, `clusterMs` does not jump when a member with another clock becomes the leader.
-      admit({ recent, counts }, { client }, { clusterMs }) {
+      admit({ recent, counts }, /** @type {{ client: string }} */ { client }, { clusterMs }) {
         while (recent[0]?.atMs <= clusterMs - 10_000) {
           const { key } = recent.shift();
           if (--counts[key] === 0) delete counts[key];

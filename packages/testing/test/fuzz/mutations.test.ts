@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { fuzz, type FuzzError, type Random } from '../../src/index.ts';
+import { fuzz, type Random } from '../../src/index.ts';
+import { failureOf } from './fixtures/failure.ts';
 import { lottery } from './fixtures/lottery.ts';
 
 const options = {
@@ -28,11 +29,8 @@ test('mutations may be random, read the clock and throw', async () => {
 });
 
 test('a failure that depends on Math.random in a mutation can be replayed', async () => {
-  const failure = (more: object): Promise<FuzzError> =>
-    fuzz({ ...options, shrinkRuns: 4, invariant: (_, { reply }) => expect(reply).toBeLessThan(0.9), ...more }).then(
-      () => expect.unreachable(),
-      (error: unknown) => error as FuzzError,
-    );
+  const failure = (more: object) =>
+    failureOf(fuzz({ ...options, shrinkRuns: 4, invariant: (_, { reply }) => expect(reply).toBeLessThan(0.9), ...more }));
   const { replay, message } = await failure({});
   expect(message).toMatch(/^.*expected 0\.9\d+/u);
   expect((await failure({ replay })).message.split('\n')[0]).toBe(message.split('\n')[0]);

@@ -126,7 +126,7 @@ const map: Example = {
   },
   bugs: [
     { replace: ['await member.execute(', 'void String('], breaks: 'a read sees the write before it' },
-    { replace: ['set(state, { key, value }) {', '$& delete state[Object.keys(state).at(-9)];'], breaks: 'no key is lost' },
+    { replace: ['] = value;', '$& delete state[Object.keys(state).at(-9)];'], breaks: 'no key is lost' },
   ],
 };
 
