@@ -83,7 +83,7 @@ test('no fault harms a volume while files are misplaced', async () => {
   const setup = { protocol: protocolNamed('raft') ?? expect.unreachable(), onNodes: false };
   const { report } = await runLifecycle(setup, { ...lifecyclePlan(1, 6, false), nodeActions });
   expect(report.marks['started with misplaced files']).toBeGreaterThan(0);
-  expect(kinds.filter((kind) => (report.marks[`fault: ${kind}`] ?? 0) > 0)).toEqual(['misplace-files', 'isolate']);
+  expect(kinds.filter((kind) => (report.marks[`fault: ${kind}` as never] ?? 0) > 0)).toEqual(['misplace-files', 'isolate']);
   expect(report.violations).toEqual([]);
 });
 

@@ -1,4 +1,5 @@
 import type { ReadOptions } from '@quorate/client';
+import { checkCallOptions } from '@quorate/interface';
 
 type Fetch = (options: ReadOptions | undefined) => Promise<Uint8Array>;
 
@@ -7,7 +8,8 @@ export function sharedFetches(fetch: Fetch): Fetch {
   const unsent = new Map<string, Promise<Uint8Array>>();
   return (options) => {
     if (Object.keys(options ?? {}).some((name) => name !== 'consistency' && name !== 'timeoutMs')) return fetch(options);
-    const key = `${typeof options} ${options?.consistency} ${options?.timeoutMs}`;
+    checkCallOptions(options, Number.MIN_VALUE);
+    const key = `${options?.consistency} ${options?.timeoutMs}`;
     const shared =
       unsent.get(key) ??
       Promise.resolve().then(() => {

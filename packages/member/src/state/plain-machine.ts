@@ -160,7 +160,8 @@ function textSink(take: (text: string) => void): SnapshotSink {
 function reading<State extends object>(reads: PlainReads<State>): Pick<PlainMachine<State>, 'query' | 'read' | 'readKind'> {
   return {
     readKind,
-    query: (request) => reads.answer(request),
+    // The caller owns the result, but the text of the whole state is shared.
+    query: (request) => reads.answer(request).slice(),
     read: (request) => (readKind(request) === 'state' ? chunkReader(reads.answer(request)) : reads.answer(request)),
   };
 }

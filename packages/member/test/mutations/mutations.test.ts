@@ -39,7 +39,7 @@ const notes = defineState({ ...base, mutations: functions });
 const memberOf = (cluster: Deployed, name: string) => cluster.get(name) as unknown as MemberOf<typeof notes>;
 const draw = { type: 'draw' } as const;
 
-/** Rejects every other long run of proposals, so that the patches after it have no base. */
+/** Rejects every fifth run of proposals, so that the patches after it have no base. */
 function rejecting(kind: CoreKind<unknown>): CoreKind<unknown> {
   let count = 0;
   const create: typeof kind.create = (setup) => {
@@ -47,7 +47,7 @@ function rejecting(kind: CoreKind<unknown>): CoreKind<unknown> {
     const [step, drain] = [core.step.bind(core), core.drain.bind(core)];
     const rejected: ReturnType<typeof drain>['rejected'][number][] = [];
     core.step = (input, now) => {
-      if (input.type !== 'propose' || input.run.count < 3 || ++count % 2 === 0) step(input, now);
+      if (input.type !== 'propose' || ++count % 5 !== 0) step(input, now);
       else rejected.push({ first: input.run.firstId, count: input.run.count, reason: 'not-ready' });
     };
     core.drain = (now) => {
@@ -69,7 +69,7 @@ describe.each(protocols)('mutations on %s', (_, core) => {
     const callers = [...['a', 'b', 'c'].map((name) => memberOf(cluster, name)), client];
     const events = collect(memberOf(cluster, 'b').events());
     await cluster.states();
-    const replies: unknown[] = [];
+    const replies: unknown[] = [await cluster.send('a', draw)];
     const stop = new AbortController();
     const task = memberOf(cluster, 'a').whileLeader(
       async ({ execute }) => void (replies.push(await execute(draw)) && stop.abort()),
@@ -87,7 +87,7 @@ describe.each(protocols)('mutations on %s', (_, core) => {
     expect(await cluster.states()).toEqual(times(3, { list }));
     await cluster.advance(10);
     expect(events.items.map(({ event }) => event)).toEqual(list.map((last) => ({ last })));
-    expect(cluster.get('a').status().counters.voided > 2).toBe(rejects);
+    expect(cluster.get('a').status().counters.voided > 0).toBe(rejects);
     expect(cluster.errors).toEqual([]);
   });
 

@@ -43,4 +43,5 @@ it.each([1, 2, 3, 4, 5, 6])('a snapshot shows the state at its beginning, while 
   expect(JSON.stringify(machine.state())).toBe(expected);
   expect(machine.memoryUse?.().heapBytes).toBe(2 * plainSize(machine.state()));
   expect(() => restored(chunks.slice(0, -1))).toThrow('incomplete');
+  expect(() => restored([...chunks, Uint8Array.of(48)])).toThrow('incomplete');
 });

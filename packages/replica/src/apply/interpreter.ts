@@ -115,8 +115,8 @@ export class Interpreter {
         if (reader.number !== 0 && reader.number !== this.tenure) return 'tenure-over';
         return this.commandIds.find(reader.id().text, this.clusterMs) === undefined ? 'run' : 'id-used';
       case envelopeKinds.seal:
- return 'seal';
-default:
+        return 'seal';
+      default:
         // A new kind of entry does not compile until it has a case.
         return reader.kind satisfies never;
     }

@@ -28,6 +28,8 @@ export class PatchProposals<M> {
   /** The ids of the patches in flight, and the last number of each session among them. */
   private readonly claims = new Map<string | number, number>();
   private role: RoleChange | undefined;
+  /** True once a command has been put off. Those behind it must not overtake it, so the chain ends. */
+  private isFull = false;
   private chains = 0;
   private ordinal = 0;
   private index = 0;
@@ -45,7 +47,7 @@ export class PatchProposals<M> {
   /** Begins a chain if possible, and returns true while commands must wait for that. */
   holdsCommands(hasOpenRuns: boolean): boolean {
     const { member, apply } = this.parts;
-    if (this.role !== member.role) this.endChain();
+    if (this.role !== member.role || this.isFull) this.endChain();
     this.role = member.role;
     if (this.patches.isOpen || !member.leading) return false;
     if (member.role?.settled !== true) return true;
@@ -60,6 +62,7 @@ export class PatchProposals<M> {
 
   /** Called when the next entry will not follow the last patch directly. */
   endChain(): void {
+    this.isFull = false;
     this.patches.close();
   }
 
@@ -73,7 +76,8 @@ export class PatchProposals<M> {
     const claim = claimOf(reader);
     // A small command can have a large patch, which no limit on commands has counted.
     const maxPendingBytes = member.memory.isOverbooked ? 0 : member.options.limits.core.windowBytes;
-    if (this.isSkipped(claim) || patches.pendingBytes > maxPendingBytes) return notRun;
+    this.isFull ||= patches.pendingBytes > maxPendingBytes;
+    if (this.isFull || this.isSkipped(claim)) return notRun;
     // Entries of the replica may come between, so these numbers are lower bounds. They still increase along the log.
     const [ordinal, index] = [Math.max(this.ordinal, apply.ordinal) + 1, Math.max(this.index, apply.applied) + 1];
     const stamp = { clusterMs, wallMs, ordinal, index };

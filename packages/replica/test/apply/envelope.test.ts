@@ -64,7 +64,7 @@ describe('the envelope of a command', () => {
   test('of a later version or an unknown kind is told apart from a malformed one', () => {
     const reader = new EnvelopeReader();
     const later = wrap(1, new Uint8Array(0));
-    later[0] = 2;
+    later[0] = 3;
     expect(reader.read(later)).toBe('version');
     const unknown = wrap(1, new Uint8Array(0));
     unknown[1] = 9;

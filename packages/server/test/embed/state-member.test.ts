@@ -126,8 +126,9 @@ test('without onEvent, a state that cannot be snapshotted causes a process warni
   for (let i = 0; i < 2; i++) await expect(member.execute('now')).rejects.toThrow(/After this command state\.last is a Date/u);
   const text = expect.stringMatching(/^E_STATE_MACHINE: snapshot of .* threw: TypeError: state\.last is a Date/u) as string;
   await vi.waitFor(() => expect(warn).toHaveBeenCalledWith(text, 'QuorateWarning'));
-  warn.mockRestore();
   await member.close();
+  expect(warn).toHaveBeenLastCalledWith(expect.stringContaining('closes without a snapshot'), 'QuorateWarning');
+  warn.mockRestore();
 });
 
 test(

@@ -13,7 +13,7 @@ import { CodeComparison } from './code-comparison.ts';
 const clients = 4;
 const pauseMs = 20;
 const maxReadRounds = 500;
-const advice = 'Keep what the old commands do, raise "version", and make the change only if stamp.version has that value.';
+const advice = 'Keep the old commands and what they do. For a change, raise "version" once, and branch on stamp.version.';
 const moveAdvice = 'Mutations run as commands while a member has "commands", so this deploy must change nothing else.';
 
 /** One call of a test cluster's `deploy`. */

@@ -269,7 +269,7 @@ test('no argument of a node, a group or a space, and no call after close, ends i
     readTogether: [[space.key('k')], soon],
     snapshot: [[space], soon],
   };
-  const ofGroup = { execute: [1, soon], read: [done, soon], whileLeader: [done, {}] };
+  const ofGroup = { watch: [{ type: 'total' }, {}], execute: [1, soon], read: [done, soon], whileLeader: [done, {}] };
   const ofSpace = {
     ...Object.fromEntries(['info', 'ledRanges'].map((name) => [name, []])),
     execute: ['k', 1, { ifVersion: undefined, ...soon }],

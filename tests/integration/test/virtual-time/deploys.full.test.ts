@@ -17,7 +17,7 @@ const names = ['n1', 'n2', 'n3'] as const;
 const fees = (version: number, fee: (stamp: Stamp) => number, { type = 'charge', isBroken = false } = {}) =>
   defineState({
     name: 'fees',
-    initial: { total: 0, upgrades: [] },
+    initial: { total: 0, upgrades: [] as number[] },
     version,
     upgrade(state, to) {
       state.upgrades.push(to);

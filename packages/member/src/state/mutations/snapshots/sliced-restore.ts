@@ -29,6 +29,10 @@ export function slicedRestore(whole: SnapshotSink, install: (state: object, head
       }
       held.push(new Uint8Array(chunk.subarray(start)));
     },
-    finish: () => (head === undefined || head === '' ? whole.finish() : install(parser.finish(), head, parser.bytes)),
+    finish() {
+      if (head === undefined || head === '') return whole.finish();
+      if (held.some(({ length }) => length > 0)) throw new SyntaxError('the last line of the snapshot is incomplete');
+      return install(parser.finish(), head, parser.bytes);
+    },
   };
 }
