@@ -235,10 +235,32 @@ describe("a client's command with an id", () => {
     expect([await run(client.execute(push, { id: 'x', timeoutMs: 20_000 })), await run(client.read(slow))]).toEqual([1, 1]);
   });
 
+  test('is sent again after a refusal that passes', async () => {
+    const refusals = [new ConsensusError('E_NOT_READY', 'later.', 'not-applied')];
+    const { client, run } = await open({ clientGuard: guardOf((request) => refusals.pop() ?? request) });
+    expect([await run(client.execute(push, { id: 'x' })), refusals]).toEqual([1, []]);
+  });
+
   test('belongs to the identity that sent it', async () => {
     const { clientOf, run } = await open({ clientGuard: guardOf((request) => request) });
     const pushAs = (token: string, id = 'x') => run(clientOf({ token }).execute(push, { id }));
     expect([await pushAs('ann'), await pushAs('bob'), await pushAs('ann')]).toEqual([1, 2, 1]);
     await expect(pushAs('ann', 'x'.repeat(128))).rejects.toThrow('identity takes 6');
   });
+});
+
+test('a query is not run once its deadline has passed behind slow queries', async () => {
+  const { world, member, run } = await open();
+  let runs = 0;
+  onWork = () => void ((world.nowMs += 50), runs++);
+  const results = await run(Promise.allSettled(times(10, slow).map((query) => member.read(query, { timeoutMs: 120 }))));
+  expect([runs, results.at(-1)]).toMatchObject([3, { reason: { code: 'E_TIMEOUT' } }]);
+});
+
+test('a watching client sees each of many changes that come at a leisurely pace', async () => {
+  const { world, member, client, run } = await open();
+  const lengths = collect(client.watch(slow));
+  await world.advance(100);
+  for (let i = 0; i < 30; i++, await world.advance(40)) await run(member.execute(push));
+  expect(lengths.items).toEqual([...times(31, 0).keys()]);
 });

@@ -142,3 +142,17 @@ test('the hash tells apart what JSON does, except for the order of keys', () => 
   expect(hash({ leaves })).toMatchInlineSnapshot(`2257864835`);
   expect(hash(Array.from({ length: 10_000 }, () => 0))).toBeUndefined();
 });
+
+test('the states are compared again right after a repair', async () => {
+  let hashes = 0;
+  const counting = () => {
+    const machine = plainMachine(counter);
+    return { state: undefined, stateMachine: { ...machine, stateHashInSteps: () => (hashes++, plainHash(machine.state())) } };
+  };
+  const cluster = await new Cluster().start(counting);
+  await cluster.world.advance(10_000);
+  hashes = 0;
+  await cluster.world.run(cluster.get('a').imposeState());
+  await cluster.world.advance(500);
+  expect(hashes).toBeGreaterThanOrEqual(3);
+});

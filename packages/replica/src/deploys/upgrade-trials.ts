@@ -113,7 +113,6 @@ export class UpgradeTrials<M> {
       if (trial?.asker !== from || trial.index !== index || trial.version !== version) this.prepare(from, version, index);
     } else if (attempt?.version === version && attempt.index === index && attempt.awaited.delete(from) && problem !== '')
       this.fail(from, version, problem);
-    this.parts.member.request();
   }
 
   /** Runs a step of this member's trial. Called once per turn, after entries were applied. */
