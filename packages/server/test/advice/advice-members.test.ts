@@ -98,7 +98,8 @@ test.each([
       const two = await open('n2');
       await two.execute('add');
       await two.read(({ total }) => total);
-      await two.close();
+      // Without time for a snapshot, so that the next start reads the journal.
+      await two.close({ timeoutMs: 0 });
       copy('n2', name);
     }
     const storage = await faultyStorage(join(folder, directory), inject);
