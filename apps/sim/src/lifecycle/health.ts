@@ -43,6 +43,8 @@ export async function watchGroups(cluster: Cluster): Promise<void> {
 export function healsItself(cluster: Cluster, machine: Machine): boolean {
   const { repairsWiped, limitsRepairs } = cluster.scene.settings;
   if (machine.state !== 'used' || hasTrouble(machine) || cluster.copies.hasForeignId(machine)) return false;
+  // After a swap, another member may have been the first to write to this machine's empty volume.
+  if (hasOwnVolumes(machine) && machine.ownId === undefined && (machine.identity ?? machine).name !== machine.name) return false;
   if (hasOwnVolumes(machine) && machine.isDamaged !== true) return !hasRemovedId(cluster, machine);
   if (limitsRepairs && cluster.copies.idsOf(machine) > 1) return false;
   const { data, engine } = machine.mounted;

@@ -91,6 +91,10 @@ test('an added member that has lost only its identity file repairs itself', { ti
   expect(await runLifecycleSeeds('raft', 'lifecycle', [810_020])).toContain('fault: delete-files');
 });
 
+test('the advice helps a new machine to whose empty volume another member has written', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [840_085])).toContain('volumes swapped');
+});
+
 test('nodes repair themselves', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [155], fileFaults)).toContain('old data set aside');
 });

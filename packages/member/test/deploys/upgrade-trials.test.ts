@@ -65,6 +65,22 @@ describe.each(protocols)('an upgrade that fails on %s', (_, core) => {
     expect(cluster.versions()).toEqual(times(3, during === 3 ? 2 : 1));
   });
 
+  it('is tried last on the very state that is upgraded, while a follower keeps sending', async () => {
+    const cluster = await new Deployed({ core: core(), state: first }).start();
+    const seen: unknown[] = [];
+    const state = { ...broken, upgrade: ({ email }: User) => seen.push(email) };
+    await cluster.deploy(state, ['a', 'b']);
+    await cluster.lead('a');
+    await cluster.send('a', { email: 'A' });
+    await cluster.close('c');
+    await cluster.open('c', { state });
+    await cluster.world.until(() => seen.length > 0);
+    const sent: Promise<unknown>[] = [];
+    for (let i = 0; i < 100; i++, await cluster.advance(0.05)) sent.push(cluster.get('b').execute({ email: `${i}` } as never));
+    expect(seen.slice(2)).toEqual(times(4, seen[2]));
+    await cluster.world.run(Promise.all(sent));
+  });
+
   it('lets a new cluster serve', async () => {
     const cluster = await new Deployed({ core: core(), state: { ...broken, initial: { email: null } } }).start();
     await cluster.send('a', { email: null });
