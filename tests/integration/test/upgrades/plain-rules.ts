@@ -33,7 +33,8 @@ export async function replayByItsRules(releaseRoot: string): Promise<void> {
       onEvent: (event) =>
         void (event.type === 'log' && event.text.includes('undefinedInOldEntries') && warnings.push(event.text)),
     });
-    if (seat !== undefined) for (const verb of ['free', 'book']) await member.execute([verb, seat], patient);
+    // Previews 3 and 4 complain of an undefined property after commands 1, 2 and 4.
+    if (seat !== undefined) for (const verb of ['book', 'book', 'free', 'book']) await member.execute([verb, seat], patient);
     return member.read((state) => state, patient).finally(() => member.close());
   };
 
