@@ -36,7 +36,7 @@ export type { GroupSetup } from './cluster/sim-group.ts';
 export type { Nemesis } from './faults/nemesis.ts';
 export type { WholeRead } from './load/large-reads.ts';
 export type { LoadCommand } from './load/overload.ts';
-export type { NetworkCounters, NetworkFaults } from './network/network-faults.ts';
+export type { BandwidthLimit, NetworkCounters, NetworkFaults } from './network/network-faults.ts';
 export type { Distances } from './network/sim-network.ts';
 export { logarithm } from './portable-math.ts';
 export type { EventLoopModel, SimProcess } from './process.ts';

@@ -4,7 +4,7 @@ import { healthyDisk } from './disk/disk-faults.ts';
 import { SimMedium } from './disk/sim-medium.ts';
 import { MemberClock } from './member-clock.ts';
 import { calmNetwork } from './network/network-faults.ts';
-import type { NetworkCounters } from './network/network-faults.ts';
+import type { BandwidthLimit, NetworkCounters } from './network/network-faults.ts';
 import type { Distances } from './network/sim-network.ts';
 import { drawKinds } from './random-source.ts';
 import type { VirtualTime } from './scheduler.ts';
@@ -31,6 +31,8 @@ export interface SimMachines {
   boot(machine: number, crashed: (error: unknown) => void): SimBoot;
   /** Blocks the traffic for which `isBlocked` returns true, in place of the earlier rule. Undefined ends the partition. */
   partition(isBlocked: ((from: number, to: number) => boolean) | undefined): void;
+  /** Limits the bandwidth, in place of an earlier limit with the same `from`, `to` and `shared`. Infinity lifts that limit. */
+  throttle(limit: BandwidthLimit): void;
 }
 
 /**
@@ -116,5 +118,6 @@ export function createMachinesWithVolumes(
       return bootWith(medium, machine, crashed, () => undefined);
     },
     partition: (isBlocked) => network.block('partition', isBlocked),
+    throttle: (limit) => network.throttle(`${limit.from} ${limit.to} ${limit.shared === true}`, limit),
   };
 }

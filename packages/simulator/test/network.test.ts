@@ -325,9 +325,7 @@ test('a refusal reaches both ends', () => {
 test('a slow network holds frames back, and above the limit the link ends', () => {
   const scene = new SimulationContext({ queueBytes: 1000, faults: { bandwidth: 1 } });
   const [one] = scene.mesh(1, 2) as [End, End];
-  const link = [...one.links.keys()][0] ?? 0;
   scene.send(one, 2, 'x'.repeat(600));
-  expect(one.transport.queuedBytes(link)).toBe(600);
   scene.pass(700);
   expect(one.log).toContain('drained');
   expect(scene.send(one, 2, 'x'.repeat(600))).toBe(true);
@@ -336,22 +334,76 @@ test('a slow network holds frames back, and above the limit the link ends', () =
   expect(one.log.join()).toContain('down 2: E_OVERFLOW');
 });
 
-test('bulk frames yield to all others', () => {
-  const scene = new SimulationContext({ faults: { bandwidth: 1 } });
-  const [one, two] = scene.mesh(1, 2) as [End, End];
-  scene.send(one, 2, 'b'.repeat(500), 'bulk');
-  scene.send(one, 2, 'heartbeat', 'control');
-  scene.pass(1000);
-  expect(received(two)[0]).toBe('heartbeat');
-});
+const initials = (end: End): string =>
+  received(end)
+    .map((text) => text[0])
+    .join('');
 
-test('control frames overtake the log, up to what was handed to the network', () => {
-  const scene = new SimulationContext({ faults: { bandwidth: 100 } });
-  const [one, two] = scene.mesh(1, 2) as [End, End];
-  for (const text of ['a', 'b', 'c']) scene.send(one, 2, text.repeat(16_000), 'log');
-  scene.send(one, 2, 'heartbeat', 'control');
-  scene.pass(1000);
-  expect(received(two).map((text) => text.slice(0, 1))).toEqual(['a', 'h', 'b', 'c']);
+/** Returns the time until an end has received its first frame, to the nearest 10 ms. */
+function timeToReceive(scene: SimulationContext, end: End): number {
+  const { time } = scene.world;
+  const startMs = time.nowMs;
+  while (received(end).length === 0 && time.step(startMs + 10_000));
+  return Math.round((time.nowMs - startMs) / 10) * 10;
+}
+
+describe('a narrow link', () => {
+  test('lets lanes overtake only the frames that have not entered the socket', () => {
+    const scene = new SimulationContext({ faults: { bandwidth: 1000, jitterMs: 5 } });
+    const [one, two] = scene.mesh(1, 2) as [End, End];
+    for (const text of 'abcd') scene.send(one, 2, text.repeat(100_000), 'bulk');
+    expect(one.transport.queuedBytes([...one.links.keys()][0] ?? 0)).toBe(400_000 - 262_144);
+    scene.send(one, 2, 'log');
+    scene.send(one, 2, 'heartbeat', 'control');
+    scene.pass(1000);
+    expect(initials(two)).toBe('abchld');
+  });
+
+  test('follows the bandwidth down and up within a frame, which nothing overtakes', () => {
+    const scene = new SimulationContext({ faults: { bandwidth: 1000 } });
+    const [one, two] = scene.mesh(1, 2) as [End, End];
+    scene.send(one, 2, 'a'.repeat(900_000));
+    scene.send(one, 2, 'heartbeat', 'control');
+    scene.pass(400);
+    scene.world.network.widen(100);
+    scene.pass(1000);
+    scene.world.network.widen(2000);
+    expect(timeToReceive(scene, two)).toBe(200);
+    expect(initials(two)[0]).toBe('a');
+  });
+
+  test('stands still during a partition', () => {
+    const scene = new SimulationContext({ faults: { bandwidth: 100 } });
+    const [one, two] = scene.mesh(1, 2) as [End, End];
+    scene.send(one, 2, 'a'.repeat(30_000));
+    scene.pass(100);
+    scene.world.network.block('all', () => true);
+    scene.pass(500);
+    scene.world.network.heal();
+    expect(timeToReceive(scene, two)).toBe(200);
+  });
+
+  test.each([
+    ['has its own bandwidth', [{ bytesPerMs: 100 }], [100, 200]],
+    ['leaves other pairs alone', [{ bytesPerMs: 100, from: 1, to: 3 }], [0, 300]],
+    ['leaves other senders alone', [{ bytesPerMs: 100, from: 2, shared: true }], [0, 0]],
+    ['gets an equal share of an uplink', [{ bytesPerMs: 100, shared: true }], [200, 200]],
+    [
+      'gets the share that another cannot use',
+      [
+        { bytesPerMs: 120, shared: true },
+        { bytesPerMs: 20, to: 3 },
+      ],
+      [100, 1400],
+    ],
+  ])('%s', (_, limits, expected) => {
+    const scene = new SimulationContext();
+    const [one, two, three] = scene.mesh(1, 2, 3) as [End, End, End];
+    for (const [i, limit] of limits.entries()) scene.world.network.throttle(String(i), limit);
+    scene.send(one, 2, 'a'.repeat(10_000));
+    scene.send(one, 3, 'a'.repeat(30_000));
+    expect([timeToReceive(scene, two), timeToReceive(scene, three)]).toEqual(expected);
+  });
 });
 
 test('equal seeds give equal runs', () => {

@@ -79,6 +79,7 @@ function change(nemesis: FaultContext, { forMs }: Action, faults: Partial<Networ
   const { faults: current } = network.setup;
   const before = nemesis.plan.network;
   Object.assign(current, faults);
+  if (faults.bandwidth !== undefined) network.widen(faults.bandwidth);
   nemesis.later(forMs, () => {
     if (faults.bandwidth !== undefined) network.widen(before.bandwidth);
     for (const name of Object.keys(faults) as (keyof NetworkFaults)[]) current[name] = before[name] ?? 0;

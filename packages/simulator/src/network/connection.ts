@@ -1,6 +1,7 @@
 import { at, invariant } from '@quorate/interface';
 import type { Admission, Lane, LinkId, LinkKind, MemberId } from '@quorate/interface';
 import { drawKinds } from '../random-source.ts';
+import { Backlog, socketBufferBytes } from './backlog.ts';
 import { Direction } from './direction.ts';
 import type { Flight } from './direction.ts';
 import type { Endpoint } from './endpoint.ts';
@@ -133,7 +134,9 @@ export class Connection {
   }
 
   queuedBytes(side: Side): number {
-    return this.directionFrom(side).queuedBytes;
+    const { queuedBytes, backlog } = this.directionFrom(side);
+    // A real transport cannot see what waits in its socket.
+    return backlog?.isEmpty === false ? Math.max(0, queuedBytes - socketBufferBytes) : queuedBytes;
   }
 
   private directionFrom(side: Side): Direction {
@@ -148,30 +151,40 @@ export class Connection {
     network.counters.frames += 1;
     network.counters.bytes += frame.length;
     const { from, to } = direction;
-    const flight = this.broken ? undefined : direction.launch(lane, frame);
-    network.tap?.sent(from, to, frame, flight?.arriveMs ?? network.nowMs + network.leastDelay(from, to));
+    const waits = !this.broken && (direction.backlog?.isEmpty === false || network.isNarrow(from, to));
+    if (!this.broken) direction.queued(frame.length);
+    const waitMs = waits ? this.enqueue(side, lane, frame) : 0;
+    const flight = this.broken || waits ? undefined : direction.launch(lane, frame);
+    network.tap?.sent(from, to, frame, flight?.arriveMs ?? network.nowMs + waitMs + network.leastDelay(from, to));
     if (this.broken) return true;
     if (direction.queuedBytes > network.setup.queueBytes) {
       network.counters.overflows += 1;
       this.failAt(side, 'E_OVERFLOW: the send queue is full');
       return false;
     }
-    if (flight === undefined) {
-      if (network.setup.delivery === 'fifo') this.fail('a frame was lost');
-      return true;
-    }
-    this.fly(side, direction, flight);
+    if (!waits) this.fly(side, direction, flight);
     return true;
   }
 
-  private fly(side: Side, direction: Direction, flight: Flight): void {
-    const { network } = this;
-    const { scheduler } = network.setup;
-    const { arriveMs } = flight;
-    scheduler.at(arriveMs, () => {
-      // If the times differ, `hurry` has rescheduled the frame, and it has already arrived.
-      if (flight.arriveMs === arriveMs) this.arrive(side, direction, flight);
+  /** Makes a frame wait for a narrow link, and returns for how long it is expected to. */
+  private enqueue(side: Side, lane: Lane, frame: Uint8Array): number {
+    const direction = this.directionFrom(side);
+    direction.backlog ??= new Backlog(direction.to, (itsLane, transmitted) => {
+      if (this.broken) return;
+      direction.joinLanes();
+      this.fly(side, direction, direction.launch(itsLane, transmitted));
     });
+    this.network.uplink(direction.from).send(direction.backlog, lane, frame);
+    return direction.backlog.waitMs(lane);
+  }
+
+  private fly(side: Side, direction: Direction, flight: Flight | undefined): void {
+    const { scheduler, delivery } = this.network.setup;
+    if (flight === undefined) {
+      if (delivery === 'fifo') this.fail('a frame was lost');
+      return;
+    }
+    scheduler.at(flight.arriveMs, () => this.arrive(side, direction, flight));
     for (const copy of direction.copies(flight)) scheduler.at(copy.arriveMs, () => this.arrive(side, direction, copy));
   }
 
@@ -215,15 +228,6 @@ export class Connection {
       this.failAt(to, 'E_GAP: a frame is missing');
     }
     return number === 'next';
-  }
-
-  /** Reschedules the queued frames after a bandwidth limit was lifted. */
-  hurry(): void {
-    for (const [sideIndex, direction] of this.directions.entries()) {
-      const side = at(this.sides, sideIndex);
-      for (const flight of direction.hurry())
-        this.network.setup.scheduler.at(flight.arriveMs, () => this.arrive(side, direction, flight));
-    }
   }
 
   /** Called when a partition starts or ends. */
@@ -290,6 +294,7 @@ export class Connection {
       const other = at(this.sides, 1 - sideIndex);
       this.broken = true;
       const direction = at(this.directions, sideIndex);
+      direction.dropBacklog();
       const cut = silent || this.network.isBlocked(direction.from, direction.to);
       this.endSoon(other, cut ? this.network.setup.idleMs : direction.quiet(), 'the other end is gone');
     }
@@ -315,6 +320,7 @@ export class Connection {
     if (this.gone || this.sides.some(({ state }) => state !== 'over')) return;
     invariant(!this.gone, 'a connection must end only once');
     this.gone = true;
+    for (const direction of this.directions) direction.dropBacklog();
     this.network.ended(this);
   }
 }

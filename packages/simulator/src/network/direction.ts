@@ -1,5 +1,6 @@
 import type { Lane } from '@quorate/interface';
 import { drawKinds } from '../random-source.ts';
+import type { Backlog } from './backlog.ts';
 import type { SimNetwork } from './sim-network.ts';
 
 /** A frame in flight. */
@@ -18,8 +19,6 @@ export interface Flight {
 const replayedSequence = -1;
 const laneNumbers = { control: 0, log: 1, bulk: 2 } as const;
 const none: readonly Flight[] = [];
-/** The size of the simulated socket buffer. Control frames cannot overtake bytes that are already in it. */
-const socketBufferBytes = 16_384;
 /** Linux's shortest retransmission timeout, and how often it sends a segment again before it gives up. */
 const minRetransmitMs = 200;
 const maxRetransmits = 15;
@@ -38,14 +37,9 @@ export class Direction {
   private aboveHalf = false;
   /** The arrival time of the last frame in each lane. */
   private readonly lastMs: [number, number, number] = [0, 0, 0];
-  /** The time at which the other end knows of the connection; no frame arrives before. */
-  private openMs = 0;
-  private freeAtMs = 0;
-  private bulkFreeAtMs = 0;
-  private controlFreeAtMs = 0;
   private parked: Flight[] = [];
-  /** Frames that were sent while the network was slow. */
-  private slow: Flight[] = [];
+  /** Exists once a frame has met a bandwidth limit. */
+  backlog: Backlog | undefined;
   /** True after a corrupt frame or a gap on an ordered link. No later frame is accepted. */
   damaged = false;
   /** The numbers of frames in each lane that were sent, and that arrived in order. */
@@ -72,16 +66,33 @@ export class Direction {
   reserve(): number {
     const atMs = this.network.nowMs + this.quiet();
     this.lastMs.fill(atMs);
-    this.openMs = atMs;
     return atMs;
   }
 
   /** The time in milliseconds until all sent frames have arrived. */
   behind(): number {
-    return Math.max(...this.lastMs, this.network.nowMs) - this.network.nowMs + this.quiet();
+    const { nowMs } = this.network;
+    return Math.max(...this.lastMs, nowMs + (this.backlog?.waitMs('bulk') ?? 0)) - nowMs + this.quiet();
   }
 
-  /** Draws the fate of a frame that is sent now. Returns undefined if it is lost. */
+  /** Adds a frame to the sender's queue. */
+  queued(bytes: number): void {
+    this.queuedBytes += bytes;
+    if (this.queuedBytes * 2 > this.network.setup.queueBytes) this.aboveHalf = true;
+  }
+
+  /** Discards the frames that have not left the sender. */
+  dropBacklog(): void {
+    if (this.backlog !== undefined) this.network.uplink(this.from).drop(this.backlog);
+    this.backlog = undefined;
+  }
+
+  /** Makes the next frame arrive after all earlier ones, in whichever lane they are. */
+  joinLanes(): void {
+    this.lastMs.fill(Math.max(...this.lastMs));
+  }
+
+  /** Draws the fate of a frame that leaves the sender now. Returns undefined if it is lost. */
   launch(lane: Lane, frame: Uint8Array): Flight | undefined {
     const { network, wire } = this;
     const { faults, chance, delivery, numbered } = network.setup;
@@ -89,15 +100,13 @@ export class Direction {
     const pair = this.from * 4096 + this.to;
     // On a numbered link all lanes share one counter, so the next frame in any lane reveals a loss.
     const row = numbered ? 0 : laneNumbers[lane];
-    this.queuedBytes += frame.length;
-    if (this.queuedBytes * 2 > network.setup.queueBytes) this.aboveHalf = true;
     if (faults.loss > 0 && chance.draw(drawKinds.loss, pair, sequence) < faults.loss) {
       this.queuedBytes -= frame.length;
       network.counters.lost += 1;
       if (numbered) this.sent[row] += 1;
       return undefined;
     }
-    let arriveMs = this.transmitted(lane, frame.length) + network.delay(this.from, this.to, sequence);
+    let arriveMs = network.nowMs + network.delay(this.from, this.to, sequence);
     if (faults.retransmit !== undefined) arriveMs = this.retransmitted(arriveMs, pair, sequence);
     if (delivery === 'fifo' || numbered) arriveMs = Math.max(arriveMs, this.lastMs[row]);
     else arriveMs += this.reordering(pair, sequence);
@@ -108,24 +117,7 @@ export class Direction {
       faults.corrupt > 0 &&
       chance.draw(drawKinds.corrupt, pair, sequence) < faults.corrupt &&
       this.isCorruptionDetected(frame, sequence);
-    const flight: Flight = { lane, frame, arriveMs, corrupt, sequence: this.sent[row]++, copy: false };
-    if (faults.bandwidth < Number.MAX_SAFE_INTEGER) this.slow.push(flight);
-    return flight;
-  }
-
-  private transmitted(lane: Lane, bytes: number): number {
-    const { nowMs, setup } = this.network;
-    const { bandwidth } = setup.faults;
-    if (bandwidth >= Number.MAX_SAFE_INTEGER) return nowMs;
-    const tookMs = bytes / bandwidth;
-    // Bulk frames wait for all others, and for each other.
-    if (lane === 'bulk') return (this.bulkFreeAtMs = Math.max(nowMs, this.bulkFreeAtMs, this.freeAtMs) + tookMs);
-    const beforeMs = this.freeAtMs;
-    this.freeAtMs = Math.max(nowMs, beforeMs) + tookMs;
-    if (lane === 'log' || setup.numbered) return this.freeAtMs;
-    // Control frames overtake queued frames, but not those that are already in the socket buffer.
-    const aheadMs = Math.min(Math.max(0, beforeMs - nowMs), socketBufferBytes / bandwidth);
-    return (this.controlFreeAtMs = Math.max(nowMs + aheadMs, this.controlFreeAtMs) + tookMs);
+    return { lane, frame, arriveMs, corrupt, sequence: this.sent[row]++, copy: false };
   }
 
   /** Returns when a frame arrives if TCP has to send it again. The lanes share one connection, so later frames of all wait for it. */
@@ -242,20 +234,6 @@ export class Direction {
     if (!this.aboveHalf || this.queuedBytes * 2 > queueBytes) return false;
     this.aboveHalf = false;
     return true;
-  }
-
-  /** Called when a bandwidth limit is lifted. Returns the frames that now arrive earlier. */
-  hurry(): readonly Flight[] {
-    const { nowMs } = this.network;
-    const atMs = Math.max(nowMs + this.quiet(), this.openMs);
-    const early = this.slow.filter(({ arriveMs }) => arriveMs > atMs);
-    this.slow = [];
-    for (const flight of early) flight.arriveMs = atMs;
-    for (const [row, lastMs] of this.lastMs.entries()) this.lastMs[row] = Math.min(lastMs, atMs);
-    this.freeAtMs = nowMs;
-    this.bulkFreeAtMs = nowMs;
-    this.controlFreeAtMs = nowMs;
-    return early;
   }
 
   /** Called when a partition starts or ends. Returns the held-back frames that can now be delivered. */

@@ -25,9 +25,23 @@ export interface NetworkFaults {
    * Applies only to `datagram` links.
    */
   replay: number;
-  /** The bytes per millisecond that a machine can send to another one. */
+  /** The bytes per millisecond that each link carries in each direction. */
   bandwidth: number;
 }
+
+/** A limit on the bandwidth of some links. If several apply to a link, the lowest counts. */
+export interface BandwidthLimit {
+  readonly bytesPerMs: number;
+  /** The sending machine. Default: each one. */
+  readonly from?: number | undefined;
+  /** The receiving machine. Default: each one. It is ignored if the limit is `shared`. */
+  readonly to?: number | undefined;
+  /** If true, all links of a sender share the bandwidth, as behind one uplink. Default: each link has it for itself. */
+  readonly shared?: boolean | undefined;
+}
+
+/** The bandwidth of a link without a limit. JSON cannot represent Infinity, and plans are saved as JSON. */
+export const unlimited: number = Number.MAX_SAFE_INTEGER;
 
 /** A network without faults and with a delay of half a millisecond. */
 export function calmNetwork(): NetworkFaults {
@@ -39,8 +53,7 @@ export function calmNetwork(): NetworkFaults {
     reorder: 0,
     corrupt: 0,
     replay: 0,
-    // JSON cannot represent Infinity, and plans are saved as JSON.
-    bandwidth: Number.MAX_SAFE_INTEGER,
+    bandwidth: unlimited,
   };
 }
 

@@ -7,8 +7,9 @@ import type { SimProcess } from '../process.ts';
 import type { Scheduler } from '../scheduler.ts';
 import { Connection } from './connection.ts';
 import { Endpoint } from './endpoint.ts';
-import { newNetworkCounters } from './network-faults.ts';
-import type { NetworkCounters, NetworkFaults } from './network-faults.ts';
+import { newNetworkCounters, unlimited } from './network-faults.ts';
+import type { BandwidthLimit, NetworkCounters, NetworkFaults } from './network-faults.ts';
+import { Uplink } from './uplink.ts';
 
 /** The settings of the simulated network. */
 export interface NetworkSetup {
@@ -59,6 +60,8 @@ export class SimNetwork {
   private readonly connections = new Set<Connection>();
   /** The active partitions, by name. */
   private readonly blocks = new Map<string, (from: Machine, to: Machine) => boolean>();
+  private readonly limits = new Map<string, BandwidthLimit>();
+  private readonly uplinks = new Map<Machine, Uplink>();
   private readonly connectionCounts = new Map<number, number>();
   /** The last frames between two machines, for replays. */
   private readonly records = new Map<number, { lane: Lane; frame: Uint8Array }[]>();
@@ -81,19 +84,56 @@ export class SimNetwork {
     if (directions === undefined) this.blocks.delete(name);
     else this.blocks.set(name, directions);
     for (const connection of this.connections) connection.reachChanged();
+    this.reschedule();
   }
 
-  /** Raises the bandwidth again, and delivers the frames that waited for it. */
+  /** Raises or lowers the bandwidth of all links, also for the frames in transit. */
   widen(bandwidth: number): void {
-    const { faults } = this.setup;
-    if (bandwidth > faults.bandwidth) for (const connection of this.connections) connection.hurry();
-    faults.bandwidth = bandwidth;
+    this.setup.faults.bandwidth = bandwidth;
+    this.reschedule();
+  }
+
+  /** Sets a named limit, also for the frames in transit. It replaces any earlier one of that name, and undefined lifts it. */
+  throttle(name: string, limit: BandwidthLimit | undefined): void {
+    if (limit === undefined) this.limits.delete(name);
+    else this.limits.set(name, limit);
+    this.reschedule();
+  }
+
+  isNarrow(from: Machine, to: Machine): boolean {
+    if (this.limits.size === 0) return this.setup.faults.bandwidth < unlimited;
+    return Math.min(this.linkBandwidth(from, to), this.sharedBandwidth(from)) < unlimited;
+  }
+
+  linkBandwidth(sender: Machine, receiver: Machine): number {
+    let lowest = this.setup.faults.bandwidth;
+    for (const { bytesPerMs, from = sender, to = receiver } of this.limits.values())
+      if (from === sender && to === receiver) lowest = Math.min(lowest, bytesPerMs);
+    return Math.min(lowest, unlimited);
+  }
+
+  sharedBandwidth(sender: Machine): number {
+    let lowest = unlimited;
+    for (const { bytesPerMs, from = sender, shared } of this.limits.values())
+      if (shared === true && from === sender) lowest = Math.min(lowest, bytesPerMs);
+    return lowest;
+  }
+
+  uplink(machine: Machine): Uplink {
+    let uplink = this.uplinks.get(machine);
+    if (uplink === undefined) this.uplinks.set(machine, (uplink = new Uplink(this, machine)));
+    return uplink;
+  }
+
+  private reschedule(): void {
+    for (const uplink of this.uplinks.values()) uplink.reschedule();
   }
 
   /** Ends all partitions. */
   heal(): void {
     this.blocks.clear();
     for (const connection of this.connections) connection.reachChanged();
+    this.reschedule();
   }
 
   isBlocked(from: Machine, to: Machine): boolean {

@@ -22,7 +22,7 @@ export interface Machine {
 /** The calls that are the same for members and for nodes. */
 export type SharedCalls = Pick<
   TestCluster<object, object>,
-  'crash' | 'pause' | 'partition' | 'heal' | 'advance' | 'until' | 'now' | 'close'
+  'crash' | 'pause' | 'partition' | 'heal' | 'throttle' | 'advance' | 'until' | 'now' | 'close'
 >;
 
 const pollMs = 10;
@@ -56,6 +56,7 @@ export class ClusterControls<Of extends Machine> {
       pause: (chosen, ms) => this.find(chosen).pause(finiteMs(ms, 'pause')),
       partition: (...groups) => this.#partition(groups.map((group) => [group].flat())),
       heal: () => this.#partition([]),
+      throttle: (bytesPerSecond, links) => this.#throttle(bytesPerSecond, links),
       advance: (ms) => this.#advance(ms),
       until: (condition, limit) => this.until(condition, 'the condition was not true', limit?.timeoutMs),
       now: () => this.#machines.time.nowMs,
@@ -120,6 +121,17 @@ export class ClusterControls<Of extends Machine> {
       throw usage(`a ${this.#noun} can be on only one side of a partition. Name each ${this.#noun} once.`);
     const sides = (this.sides = new Map([...this.all.map(({ number }) => [number, -1] as const), ...named]));
     this.#machines.partition((from, to) => sides.has(from) && sides.has(to) && sides.get(from) !== sides.get(to));
+  }
+
+  #throttle(bytesPerSecond: number, links: Parameters<SharedCalls['throttle']>[1]): void {
+    if (typeof bytesPerSecond !== 'number' || !(bytesPerSecond > 0))
+      throw usage('throttle needs a number of bytes per second above 0. Pass Infinity to lift a limit.');
+    if (typeof (links ?? {}) !== 'object' || Object.keys(links ?? {}).some((key) => !['from', 'to', 'shared'].includes(key)))
+      throw usage(`throttle selects links with "from", "to" and "shared", as in { from: 'n1' }.`);
+    const [from, to] = [links?.from, links?.to].map((chosen) => (chosen === undefined ? undefined : this.find(chosen).number));
+    if (links?.shared === true && to !== undefined)
+      throw usage('all links of a sender share its uplink. Remove "to" or "shared".');
+    this.#machines.throttle({ bytesPerMs: bytesPerSecond / 1000, from, to, shared: links?.shared });
   }
 
   async #advance(ms: number): Promise<void> {

@@ -47,6 +47,18 @@ export interface TestCluster<Of, Connection, Name extends string = string, Chang
   partition(...groups: (Name | { readonly name: Name } | readonly (Name | { readonly name: Name })[])[]): void;
   /** Ends the partition. */
   heal(): void;
+  /**
+   * Limits each direction of each link, also those of clients, or only what goes `from` one member, `to` one, or both. With `shared`, all
+   * links of a sender share the bandwidth, as behind one uplink. A later call for the same `links` replaces the limit, and Infinity lifts it.
+   */
+  throttle(
+    bytesPerSecond: number,
+    links?: {
+      readonly from?: Name | { readonly name: Name };
+      readonly to?: Name | { readonly name: Name };
+      readonly shared?: boolean;
+    },
+  ): void;
   /** Resolves when `ms` of virtual time have passed. Concurrent calls overlap, so a leader task can use it to sleep. */
   advance(ms: number): Promise<void>;
   /** Lets time pass until `condition` is true, checking it every 10 ms. Rejects with `E_TIMEOUT`, by default after 60 seconds. */

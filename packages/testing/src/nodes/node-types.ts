@@ -45,7 +45,7 @@ export interface TestNodesOptions<Node, Size extends number = 3, M = never> {
  * Methods that take a node also take its name, and throw `E_USAGE` for an unknown one.
  */
 export interface TestNodes<Node, Name extends string = string>
-  extends Pick<TestCluster<Node, never>, 'heal' | 'advance' | 'until' | 'now'>, Closable {
+  extends Pick<TestCluster<Node, never>, 'heal' | 'throttle' | 'advance' | 'until' | 'now'>, Closable {
   /** The nodes by name. These objects stay valid across restarts. While a node is down, its calls reject with `E_STOPPED`. */
   readonly nodes: { readonly [Key in Name]: Node };
   /**

@@ -1,0 +1,78 @@
+import type { Lane } from '@quorate/interface';
+
+/** The size of a socket's send buffer. Linux starts below this, and grows it to as much as 4 MiB on a fast link. */
+export const socketBufferBytes = 262_144;
+
+interface Waiting {
+  readonly lane: Lane;
+  readonly frame: Uint8Array;
+}
+
+/** The frames that wait for one direction of a narrow link: first in their lanes, and then in the socket, where nothing overtakes. */
+export class Backlog {
+  readonly to: number;
+  /** The bytes per millisecond that the link gets at present. */
+  rate = 0;
+  private readonly transmitted: (lane: Lane, frame: Uint8Array) => void;
+  private readonly lanes: Record<Lane, Waiting[]> = { control: [], log: [], bulk: [] };
+  private readonly laneBytes: Record<Lane, number> = { control: 0, log: 0, bulk: 0 };
+  private readonly socket: Waiting[] = [];
+  private socketBytes = 0;
+  /** The part of the socket's first frame that has left. */
+  private carriedBytes = 0;
+
+  constructor(to: number, transmitted: (lane: Lane, frame: Uint8Array) => void) {
+    this.to = to;
+    this.transmitted = transmitted;
+  }
+
+  get isEmpty(): boolean {
+    return this.socket.length === 0;
+  }
+
+  /** The time until the next frame has left, at the present rate. */
+  get nextMs(): number {
+    const [first] = this.socket;
+    return first === undefined || this.rate === 0 ? Infinity : Math.max(0, first.frame.length - this.carriedBytes) / this.rate;
+  }
+
+  /** The time until the last frame of a lane has left, if nothing changes. It is 0 while a partition stops the link. */
+  waitMs(lane: Lane): number {
+    const { control, log, bulk } = this.laneBytes;
+    const waiting = control + (lane === 'control' ? 0 : log) + (lane === 'bulk' ? bulk : 0);
+    return this.rate === 0 ? 0 : (this.socketBytes - this.carriedBytes + waiting) / this.rate;
+  }
+
+  add(lane: Lane, frame: Uint8Array): void {
+    this.lanes[lane].push({ lane, frame });
+    this.laneBytes[lane] += frame.length;
+    this.fillSocket();
+  }
+
+  /** Lets time pass, at most `nextMs`. */
+  carry(ms: number): void {
+    this.carriedBytes += ms * this.rate;
+    this.fillSocket();
+  }
+
+  /** Passes on the first frame, whose last byte has left. */
+  finishFrame(): void {
+    const { lane, frame } = this.socket.shift() as Waiting;
+    this.socketBytes -= frame.length;
+    this.carriedBytes = 0;
+    this.fillSocket();
+    this.transmitted(lane, frame);
+  }
+
+  /** A frame is written as a whole once its first byte fits, because a stream cannot interleave frames. */
+  private fillSocket(): void {
+    const { control, log, bulk } = this.lanes;
+    while (this.socketBytes - this.carriedBytes < socketBufferBytes) {
+      const next = control.shift() ?? log.shift() ?? bulk.shift();
+      if (next === undefined) return;
+      this.laneBytes[next.lane] -= next.frame.length;
+      this.socketBytes += next.frame.length;
+      this.socket.push(next);
+    }
+  }
+}
