@@ -110,6 +110,7 @@ export type {
   Admission,
   CertificateCredentials,
   LinkKind,
+  LinkProgress,
   LinkRemote,
   MessageCodec,
   Transport,

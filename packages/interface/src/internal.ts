@@ -11,3 +11,5 @@ export { withoutPeers } from './storage/without-peers.ts';
 export { checkBatch, checkChunk, checkChunks, checkSnapshotMeta } from './validation/writes.ts';
 export { firstScrubDelayMs } from './storage/first-scrub.ts';
 export { checkCommandId, isCommandId, maxIdBytes } from './validation/command-id.ts';
+export { PacedTransport } from './pacing/paced-transport.ts';
+export { saturationText } from './pacing/saturation.ts';

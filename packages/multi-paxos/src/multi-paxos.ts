@@ -18,6 +18,7 @@ import { learnValues, maybeLearn, onLearnReply } from './catch-up/catch-up.ts';
 import { checkQuorum } from './election/check-quorum.ts';
 import { learnRuns, maybeChoose } from './replication/choice.ts';
 import { durableUpTo, isDiskBehind, recordPersisted } from './log/durability.ts';
+import { onLinkProgress } from './link-progress.ts';
 import { endTurn } from './effects.ts';
 import {
   schedulePrepare,
@@ -100,6 +101,12 @@ function createMultiPaxos(setup: CoreSetup, options: MultiPaxosOptions): Core<Mu
   const state = recoverState(setup, options);
   return {
     step: (input, now) => step(state, input, now),
+    progress(id, progress, now) {
+      const peer = state.peerById.get(id);
+      if (state.halted !== undefined || peer === undefined) return;
+      compensateForStall(state, now);
+      onLinkProgress(state, peer, progress);
+    },
     drain: (now) => drain(state, now),
     cached: (from, maxBytes) => cachedRun(state.log, from, maxBytes),
     metaAt: (index) => metaAt(state, index),
@@ -245,6 +252,8 @@ function onPeerLink(state: MultiPaxosState, member: MemberId, link: LinkId): voi
   peer.link = link;
   peer.fetch = 0;
   peer.largeReply = undefined;
+  peer.sendingUntil = 0;
+  peer.learnAskedFrom = 0;
   peer.learnedUpTo = -1;
   becomeStream(peer, Math.max(state.commitIndex + 1, state.firstSlot));
 }

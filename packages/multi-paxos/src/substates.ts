@@ -69,6 +69,8 @@ export interface CatchUp {
   /** When the outstanding LearnRequest was sent, or Infinity if there is none. */
   askedAt: number;
   tries: number;
+  /** No LearnRequest is sent before this time, because the missing slots seem to be arriving. */
+  waitUntil: number;
   /** The highest index of a snapshot whose transfer failed. */
   failedPullIndex: Index;
   /** When to send the next keep-alive to the source of the snapshot that is being pulled. */

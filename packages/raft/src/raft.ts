@@ -100,6 +100,9 @@ function createRaft(setup: CoreSetup, options: RaftOptions): Core<RaftMessage> {
   const state = recoverState(setup, options);
   return {
     step: (input, now) => step(state, input, now),
+    progress: (peer, progress, now) => {
+      if (progress === 'delayed') onDelayed(state, peer, now);
+    },
     drain: (now) => drain(state, now),
     cached: (from, maxBytes) => cachedRun(state.log, from, maxBytes),
     metaAt: (index) => metaAt(state, index),
@@ -198,6 +201,17 @@ function compensateForStall(state: RaftState, now: number): void {
   for (const peer of state.peers) peer.respondedAt = Math.min(now, peer.respondedAt + late);
   state.transferDeadline += late;
   state.leaderContactAt = Math.min(now, state.leaderContactAt + late);
+}
+
+// Heartbeats or their responses wait behind bytes that are arriving, so the peer is not silent.
+function onDelayed(state: RaftState, id: MemberId, now: number): void {
+  if (state.halted !== undefined) return;
+  compensateForStall(state, now);
+  const peer = state.peerById.get(id);
+  if (peer !== undefined) peer.respondedAt = peer.lastContactAt = now;
+  if (state.role !== 'follower' || state.leader !== id || state.leaderLost) return;
+  state.leaderContactAt = now;
+  resetElectionTimer(state);
 }
 
 function onPersisted(state: RaftState, write: number): void {

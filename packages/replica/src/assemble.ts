@@ -27,6 +27,7 @@ import { JoinRequests } from './membership/join-requests.ts';
 import { Membership } from './membership/membership.ts';
 import { PeerAdmission } from './peers/admission.ts';
 import { Links } from './peers/links.ts';
+import { withPacing } from './peers/pacing.ts';
 import { PeerMessages } from './peers/peer-messages.ts';
 import { RemovedMembers } from './peers/removed-members.ts';
 import { CatchUp } from './reads/catch-up.ts';
@@ -79,7 +80,10 @@ export interface MemberParts<M> extends Deploys<M> {
  */
 export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const isSealing = (): boolean => eras?.sealing.isActive === true;
-  const base = assembleBase(options, () => parts);
+  const base = assembleBase(
+    withPacing(options, () => parts),
+    () => parts,
+  );
   const { member, apply, links, snapshots, throttle, proposals } = base;
 
   const tenures = new TenureManager(member, apply, proposals);

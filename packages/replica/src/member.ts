@@ -1,5 +1,15 @@
 import { ConsensusError, invariant, InvariantViolation } from '@quorate/interface';
-import type { ConsensusErrorCode, Core, CoreInput, Effects, Identity, MemberId, Outcome, RoleChange } from '@quorate/interface';
+import type {
+  ConsensusErrorCode,
+  Core,
+  CoreInput,
+  Effects,
+  Identity,
+  LinkProgress,
+  MemberId,
+  Outcome,
+  RoleChange,
+} from '@quorate/interface';
 import { GuardedMachine } from './apply/guarded-machine.ts';
 import { DiskHealth, type DiskPeers } from './disk-health/disk-health.ts';
 import { Roster } from './membership/roster.ts';
@@ -159,6 +169,12 @@ export class SharedState<M> {
     if (this.core === undefined || !this.alive || this.isBetweenCores) return;
     this.needsDrain = true;
     this.core.step(input, this.now());
+  }
+
+  progress(peer: MemberId, progress: LinkProgress): void {
+    if (this.core?.progress === undefined || !this.alive || this.isBetweenCores) return;
+    this.needsDrain = true;
+    this.core.progress(peer, progress, this.now());
   }
 
   /** False once the member has failed or stopped, so that late completions are ignored. */

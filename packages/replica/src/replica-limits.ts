@@ -70,7 +70,7 @@ export interface ReplicaLimits {
   readonly snapshotReads: number;
   /** The minimum growth of the journal between two snapshots, in bytes. Default: 0. */
   readonly snapshotGrowthBytes: number;
-  /** The timeout for one snapshot chunk, after which it is requested from another member. Default: 5 000 ms. */
+  /** How long a snapshot chunk may make no progress before it is requested from another member. Default: 5 000 ms. */
   readonly snapshotPatienceMs: number;
   /**
    * The rate at which all learners together may receive snapshots and old entries while commands are being committed. Four times

@@ -153,6 +153,8 @@ export interface LinkStatus {
   readonly kind: LinkKind;
   readonly queuedBytes: number;
   readonly gatedBytes: number;
+  /** Present while the link carries less than this member sends: the rate that the link does carry. */
+  readonly saturatedBytesPerSecond?: number;
 }
 
 /** The latest problem with a member whose link is down. */

@@ -1,16 +1,16 @@
 import type { LaneQueues, QueuedFrame } from '@quorate/links';
 import { frameHeadBytes, headBytes } from './frame-format.ts';
 
-// The byte budget of each lane in one message. A lane stops after the first frame that reaches its budget.
-const urgentShares = [131_072, 131_072] as const;
-const bulkShare = 65_536;
-const bulkLane = urgentShares.length;
+// The byte budget of each lane in one message. A lane stops after the first frame that reaches its budget. The budget is small, because
+// the receiver sees nothing of a message before its last byte, and would take a narrow link for silent.
+const shareBytes = 16_384;
+// Earlier releases send messages with this budget.
+const maxShareBytes = 131_072;
+const bulkLane = 2;
 
-/** The size of the largest message that {@link MessageFiller.take} builds: every lane may exceed its share by one frame. */
+/** The size of the largest message that a peer builds: every lane may exceed its share by one frame. */
 export function maxMessageBytes(maxFrameBytes: number): number {
-  let bytes = headBytes;
-  for (const share of urgentShares) bytes += share + frameHeadBytes + maxFrameBytes;
-  return bytes;
+  return headBytes + bulkLane * (maxShareBytes + frameHeadBytes + maxFrameBytes);
 }
 
 /** Chooses the frames of a queue that go into the next message. */
@@ -26,10 +26,10 @@ export class MessageFiller {
     const taken: QueuedFrame[] = [];
     const isBulkWaiting = queue.isWaiting(bulkLane);
     if (!isBulkWaiting || !this.isBulkNext) {
-      for (const [lane, share] of urgentShares.entries()) queue.take(lane, share, taken);
+      for (let lane = 0; lane < bulkLane; lane++) queue.take(lane, shareBytes, taken);
     }
     this.isBulkNext = isBulkWaiting && taken.length > 0;
-    if (taken.length === 0) queue.take(bulkLane, bulkShare, taken);
+    if (taken.length === 0) queue.take(bulkLane, shareBytes, taken);
     return taken;
   }
 }

@@ -86,6 +86,9 @@ function createZab(setup: CoreSetup, options: ZabOptions): Core<ZabMessage> {
   const state = recoverState(setup, options);
   return {
     step: (input, now) => step(state, input, now),
+    progress: (peer, progress, now) => {
+      if (progress === 'delayed') onDelayed(state, peer, now);
+    },
     drain: (now) => drain(state, now),
     cached: (from, maxBytes) => cachedRun(state.log, from, maxBytes),
     metaAt: (index) => metaAt(state, index),
@@ -205,6 +208,15 @@ function compensateForStall(state: ZabState, now: number): void {
   state.quorumDeadline += late;
   state.transferDeadline += late;
   for (const peer of state.peers) peer.lastContactAt = Math.min(now, peer.lastContactAt + late);
+}
+
+// Pings or their responses wait behind bytes that are arriving, so the peer is not silent.
+function onDelayed(state: ZabState, id: MemberId, now: number): void {
+  const peer = state.peerById.get(id);
+  if (state.halted !== undefined || peer === undefined) return;
+  compensateForStall(state, now);
+  peer.lastContactAt = now;
+  if (id === state.follower.leader) state.follower.deadline = now + state.options.electionTimeoutMs;
 }
 
 function onPersisted(state: ZabState, write: number): void {

@@ -113,6 +113,10 @@ export class DirectoryTransport implements Transport {
     return real === undefined ? this.members.queuedBytes(id) : this.hub.transport.queuedBytes(real);
   }
 
+  saturatedAt(): undefined {
+    return undefined;
+  }
+
   closeLink(id: LinkId, reason: string): void {
     const real = this.realLinks.get(id);
     if (real === undefined) this.members.closeLink(id, reason);

@@ -103,6 +103,10 @@ export class VirtualTransport implements Transport {
     return this.linkOf(id)?.queuedBytes ?? 0;
   }
 
+  saturatedAt(): undefined {
+    return undefined;
+  }
+
   closeLink(id: LinkId, reason: string): void {
     this.linkOf(id)?.end(reason, recordKinds.close, true);
   }

@@ -5,6 +5,7 @@ import type { QuorumSizes } from './quorum-sizes.ts';
 import type { Recovered } from '../storage/journal.ts';
 import type { SnapshotMeta } from '../storage/snapshot.ts';
 import type { Epoch, Index, LinkId, MemberId, WriteNumber } from '../identifiers.ts';
+import type { LinkProgress } from '../network/transport.ts';
 
 /**
  * A consensus protocol: its name, what it needs from a transport, what it supports, and a factory for its {@link Core}. `raft()`,
@@ -160,6 +161,11 @@ export interface Core<M> {
    * decreases.
    */
   step(input: CoreInput<M>, now: number): void;
+  /**
+   * An input like those of `step`: the link to a peer is slow, but works. A core may postpone its timeouts and retransmissions. Progress
+   * is no response, so it must not confirm a read or extend a lease.
+   */
+  progress?(peer: MemberId, progress: LinkProgress, now: number): void;
   /**
    * Returns the effects of all inputs since the last drain. Messages are built here, so that many inputs share one message. The
    * core owns the result, which is valid until the next `step`.

@@ -115,6 +115,12 @@ export interface CertificateCredentials {
   covers(url: string): boolean;
 }
 
+/**
+ * A sign that a slow link works. `log` and `bulk`: more of a large frame of that lane has arrived. `sending`: the other end is receiving
+ * the log lane, in which frames still wait. `delayed`: bytes arrive at either end, but so slowly that control frames wait behind them.
+ */
+export type LinkProgress = 'log' | 'bulk' | 'sending' | 'delayed';
+
 /** The callbacks and handshake data that the owner of a transport passes to {@link Transport.start}. */
 export interface TransportHandlers {
   /** The first frame to send on every connection. The transport does not interpret it. It can change, so read it for each connection. */
@@ -138,6 +144,8 @@ export interface TransportHandlers {
   unreachable?(peer: MemberId): void;
   /** Called with each received frame. The handler takes ownership of the bytes. */
   frame(link: LinkId, frame: Uint8Array): void;
+  /** Postpones the owner's timeouts. A transport need not call it, because members measure the progress of ordered links themselves. */
+  progress?(link: LinkId, progress: LinkProgress): void;
   /** Called when a link's send queue, after growing above half of its limit, has fallen below that again. */
   drained(link: LinkId): void;
   /**

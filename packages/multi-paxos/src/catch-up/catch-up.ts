@@ -15,7 +15,7 @@ import type { MultiPaxosState } from '../state.ts';
 import type { CatchUp } from '../substates.ts';
 
 export function createCatchUp(known: Index): CatchUp {
-  return { known, source: 0, gapSince: never, askedAt: never, tries: 0, failedPullIndex: 0, keepAliveAt: 0 };
+  return { known, source: 0, gapSince: never, askedAt: never, tries: 0, waitUntil: 0, failedPullIndex: 0, keepAliveAt: 0 };
 }
 
 /**
@@ -29,6 +29,8 @@ export function maybeLearn(state: MultiPaxosState): void {
   const source = nextCatchUpSource(state);
   catchUp.askedAt = state.now;
   catchUp.tries++;
+  const peer = state.peerById.get(source);
+  if (peer !== undefined) peer.learnAskedFrom = state.commitIndex + 1;
   send(state, source, 'control', { kind: 'learn-request', fromSlot: state.commitIndex + 1 }, false);
 }
 
@@ -36,7 +38,8 @@ export function maybeLearn(state: MultiPaxosState): void {
 export function learnDeadline(state: MultiPaxosState): number {
   const { catchUp } = state;
   if (state.commitIndex >= catchUp.known || state.links.size === 0 || isPulling(state) || isDiskBehind(state)) return never;
-  return catchUp.askedAt === never ? catchUp.gapSince + gapMs(state) : catchUp.askedAt + 2 * gapMs(state);
+  const dueAt = catchUp.askedAt === never ? catchUp.gapSince + gapMs(state) : catchUp.askedAt + 2 * gapMs(state);
+  return Math.max(dueAt, catchUp.waitUntil);
 }
 
 // Picks the member to catch up from. Every second attempt goes to the member that reported the chosen slots, and the others to a
@@ -57,6 +60,8 @@ function nextCatchUpSource(state: MultiPaxosState): MemberId {
 export function onLearnReply(state: MultiPaxosState, from: MemberId, message: LearnReply, entries: readonly EntryBatch[]): void {
   const { catchUp } = state;
   recordChosenElsewhere(state, message.chosenUpTo, from);
+  const peer = state.peerById.get(from);
+  if (peer !== undefined) peer.learnAskedFrom = 0;
   const before = state.commitIndex;
   learnValues(state, from, entries);
   if (catchUp.askedAt === never) return;
@@ -66,6 +71,7 @@ export function onLearnReply(state: MultiPaxosState, from: MemberId, message: Le
     catchUp.gapSince = state.now - gapMs(state);
     catchUp.source = from;
     catchUp.tries = 1;
+    catchUp.waitUntil = 0;
   } else catchUp.gapSince = state.now;
 }
 

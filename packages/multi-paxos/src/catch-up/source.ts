@@ -18,7 +18,7 @@ export function onLearnRequest(state: MultiPaxosState, peer: Peer, { fromSlot }:
   if (fromSlot <= log.base) return offerSnapshot(state, peer);
   // On a slow link the peer asks again while the reply is still on its way. A copy for each request would fill the link for good.
   const { largeReply } = peer;
-  if (largeReply?.fromSlot === fromSlot && state.now < largeReply.at + largeReply.waitMs) return;
+  if (largeReply?.fromSlot === fromSlot && state.now < Math.max(largeReply.at + largeReply.waitMs, peer.sendingUntil)) return;
   if (fromSlot >= log.cachedFrom)
     return reply(
       state,

@@ -142,6 +142,7 @@ export function onHeartbeatResponse(state: MultiPaxosState, peer: Peer, message:
   // this leader catches up on it too.
   releaseInflight(peer.inflight, 0, message.chosenUpTo);
   recordChosenElsewhere(state, message.chosenUpTo, peer.id);
+  if (state.now < peer.sendingUntil) return undefined;
   const lostBefore = state.heartbeat.count - state.heartbeat.resendAfter;
   if (peer.mode === 'probe') peer.probePending = true;
   else if (peer.inflight.count > 0 && !peer.progressed) {

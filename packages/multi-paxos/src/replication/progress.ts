@@ -13,6 +13,10 @@ export interface Peer {
   isVoter: boolean;
   /** When any message from the peer last arrived, in monotonic milliseconds. */
   lastContactAt: number;
+  /** Until then, earlier messages to the peer count as waiting for a slow link, and are not sent again. */
+  sendingUntil: number;
+  /** The first slot of our unanswered LearnRequest to the peer, or 0. */
+  learnAskedFrom: Index;
 
   // ── As leader ──
   /** When the peer last responded to our ballot. Its own requests do not count, because they also arrive if it cannot hear us. */
@@ -97,6 +101,8 @@ export function createPeer(id: MemberId, link: LinkId, windowMessages: number, n
     link,
     isVoter: true,
     lastContactAt: now,
+    sendingUntil: 0,
+    learnAskedFrom: 0,
     respondedAt: now,
     mode: 'stream',
     next: 1,

@@ -105,7 +105,7 @@ export class Refusals<M> {
     if (fits && member.share?.commands.take(bytes + commandOverheadBytes, urgent) !== false) return undefined;
     member.counters.overloaded += 1;
     const what = fits ? "this group has its share of the node's limits.inFlightBytes" : 'this member has too many commands';
-    return this.refuse('E_OVERLOADED', `${what} in flight. Try again later.`);
+    return this.refuse('E_OVERLOADED', `${what} in flight. Try again later.${this.parts.links.causes.saturated()}`);
   }
 
   private refuse(code: ConsensusErrorCode, text: string): ConsensusError {
@@ -210,7 +210,7 @@ export class Refusals<M> {
       this.end(sequence, member.error(code, text, 'not-applied'));
       return;
     }
-    const text = `${why} before the command was known to be applied. It may have taken effect, or still may.`;
+    const text = `${why} before the command was known to be applied. It may have taken effect, or still may.${this.parts.links.causes.saturated()}`;
     this.end(sequence, member.error(stopped ? 'E_STOPPED' : 'E_TIMEOUT', text, 'unknown'));
   }
 

@@ -65,6 +65,7 @@ const table = {
   },
   stateChecks: { bit: 12, isOffered: ({ options }: Setting): boolean => options.stateMachine.compareStates === true },
   stateRepairs: { bit: 13, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
+  fragments: { bit: 15 },
 } as const;
 
 export type Feature = keyof typeof table;

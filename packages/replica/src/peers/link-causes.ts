@@ -1,7 +1,8 @@
-import type { MemberId } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import type { LinkId, MemberId } from '@quorate/interface';
+import { saturationText, splitCode } from '@quorate/interface/internal';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
+import { saturatedAt } from './pacing.ts';
 
 /** The refusals that last until somebody changes a member's settings, program or data. */
 const lasting =
@@ -16,7 +17,10 @@ export class LinkCauses<M> {
   /** The latest problem with each peer, or null while the peer is connected. */
   private readonly latest = new Map<MemberId, string | null>();
 
-  constructor(member: Member<M>) {
+  private readonly linkOf: (peer: MemberId) => LinkId | undefined;
+
+  constructor(member: Member<M>, linkOf: (peer: MemberId) => LinkId | undefined) {
+    this.linkOf = linkOf;
     this.member = member;
   }
 
@@ -53,10 +57,20 @@ export class LinkCauses<M> {
     return ` The transport of this member listens at no address, so no peer can dial it: give the transport this member's URL as "listen".${text}`;
   }
 
+  /** Returns a sentence for each link that carries less than is sent, each after a space. */
+  saturated(): string {
+    let text = '';
+    for (const { id, name } of this.member.roster.config.members) {
+      const rate = saturatedAt(this.member.options.transport, this.linkOf(id) ?? 0);
+      if (rate !== undefined) text += ` The ${saturationText(name, rate)}.`;
+    }
+    return text;
+  }
+
   /** Returns the advice for a call that has found no leader, with the reason why each peer is not connected. */
   advice(): string {
     const causes = this.describe().trimStart();
-    if (causes === '') return 'Try again.';
+    if (causes === '') return `Try again.${this.saturated()}`;
     return this.isRefused ? causes : `${causes} Try again once a majority is connected.`;
   }
 

@@ -1,5 +1,5 @@
 import { encodeConfig, frameHead, frameTypes, parseFrame } from '@quorate/interface';
-import type { Lane, LinkId, MemberId, RuntimeMessage, Send, TransportHandlers } from '@quorate/interface';
+import type { Lane, LinkId, LinkProgress, MemberId, RuntimeMessage, Send, TransportHandlers } from '@quorate/interface';
 import type { PeerFeatures } from '../features/features.ts';
 import type { PeerAdmission } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';
@@ -14,6 +14,7 @@ import { IncarnationGossip } from '../incarnations/incarnation-gossip.ts';
 import type { Member } from '../member.ts';
 import { messageKind } from './message-kind.ts';
 import { Outbox } from './outbox.ts';
+import { saturatedAt } from './pacing.ts';
 import type { LinkStatus, LinkProblem } from '../replica-status.ts';
 import { isAnsweredBySuccessor } from '../membership/same-address.ts';
 import { advanceEra, attach, newMemberLink } from './member-link.ts';
@@ -63,7 +64,7 @@ export class Links<M> {
     this.tracker = tracker;
     this.listener = parts.listener;
     this.watch = new LeaderWatch(member);
-    this.causes = new LinkCauses(member);
+    this.causes = new LinkCauses(member, (peer) => this.linkOf(peer));
     this.history = new History(member, {
       features: parts.features,
       all: () => this.byLink.values(),
@@ -118,6 +119,7 @@ export class Links<M> {
         member.post(() => (kind === 'client' ? this.listener().membersAsked(link) : this.linkUp(peer, link))),
       linkDown: (_peer, link, reason) => member.post(() => this.linkDown(link, reason)),
       frame: receive,
+      progress: (link, progress) => member.post(() => this.progress(link, progress)),
       drained: () => {},
       trouble: (peer, text) => this.onWarning(peer, text),
     };
@@ -299,6 +301,14 @@ export class Links<M> {
     this.end(link, 'E_DECODE: a malformed frame. Upgrade the older member. The link is closed and will reconnect.');
   }
 
+  private progress(link: LinkId, progress: LinkProgress): void {
+    const state = this.byLink.get(link);
+    if (state?.up !== true) return;
+    if (progress === 'delayed') this.watch.onFrame(state.peer);
+    if (state.isAttached) this.member.progress(state.peer, progress);
+    this.listener().progress(link, progress);
+  }
+
   private take(state: MemberLink, bytes: Uint8Array): boolean {
     const { link, peer } = state;
     const held = readDurabilityMark(bytes);
@@ -423,11 +433,15 @@ export class Links<M> {
     const { transport } = this.member.options;
     return [...this.byLink.values()]
       .filter(({ up }) => up)
-      .map(({ link, peer }) => ({
-        peer,
-        kind: 'member',
-        queuedBytes: transport.queuedBytes(link),
-        gatedBytes: this.outbox.gatedBytes(link),
-      }));
+      .map(({ link, peer }) => {
+        const status = {
+          peer,
+          kind: 'member',
+          queuedBytes: transport.queuedBytes(link),
+          gatedBytes: this.outbox.gatedBytes(link),
+        } as const;
+        const saturatedBytesPerSecond = saturatedAt(transport, link);
+        return saturatedBytesPerSecond === undefined ? status : { ...status, saturatedBytesPerSecond };
+      });
   }
 }

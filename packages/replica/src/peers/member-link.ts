@@ -1,4 +1,4 @@
-import type { LinkId, MemberId, RuntimeMessage } from '@quorate/interface';
+import type { LinkId, LinkProgress, MemberId, RuntimeMessage } from '@quorate/interface';
 import type { Member } from '../member.ts';
 
 /** One link to another member. */
@@ -23,6 +23,7 @@ export interface MemberLink {
 export interface LinkListener {
   /** Handles a message. Returns false if it is malformed, which closes the link. */
   message(link: LinkId, peer: MemberId, message: RuntimeMessage, raw: Uint8Array): boolean;
+  progress(link: LinkId, progress: LinkProgress): void;
   up(peer: MemberId): void;
   down(peer: MemberId, link: LinkId): void;
   /** Called for the link of a process that has been added, and asks for its id. */

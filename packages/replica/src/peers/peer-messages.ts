@@ -1,4 +1,4 @@
-import type { LinkId, MemberId, RuntimeMessage } from '@quorate/interface';
+import type { LinkId, LinkProgress, MemberId, RuntimeMessage } from '@quorate/interface';
 import type { StateComparison } from '../apply/state-comparison.ts';
 import type { ForwardedBatches } from '../commands/forwarded-batches.ts';
 import type { Forwarding } from '../commands/forwarding.ts';
@@ -27,7 +27,7 @@ interface MessageParts<M> {
   readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'refusals' | 'lost'>;
   readonly reads: Uses<Reads<M>, 'confirm'>;
   readonly serve: SnapshotServe<M>;
-  readonly pull: Uses<SnapshotPull<M>, 'chunk' | 'linkUp' | 'linkDown'>;
+  readonly pull: Uses<SnapshotPull<M>, 'chunk' | 'progress' | 'linkUp' | 'linkDown'>;
   readonly comparison: Uses<StateComparison<M>, 'receive'>;
   readonly time: Uses<TimeRecorder<M>, 'tell' | 'request' | 'receive'>;
   readonly versions: Uses<VersionNegotiator<M>, 'linkUp'>;
@@ -67,6 +67,10 @@ export class PeerMessages<M> implements LinkListener {
     forwarded.linkDown(link);
     proposals.inDoubt.linkDown(link);
     if (peer === member.role?.leader) proposals.lost((done) => reads.confirm(done));
+  }
+
+  progress(link: LinkId, progress: LinkProgress): void {
+    if (progress === 'bulk' || progress === 'delayed') this.parts.pull.progress(link);
   }
 
   membersAsked(link: LinkId): void {

@@ -228,6 +228,11 @@ export class SnapshotPull<M> {
     if (pull.onReceived === undefined) this.member.step({ type: 'snapshotFailed', meta: pull.meta });
   }
 
+  /** Gives the source more time, because its chunk is arriving. */
+  progress(link: LinkId): void {
+    if (this.pull?.link === link) this.pull.askedAtMs = this.member.now();
+  }
+
   linkUp(): void {
     if (this.pull !== undefined) this.ask(this.pull);
   }

@@ -2,6 +2,7 @@ import { isQuorum } from '@quorate/quorum';
 import { isDiskStalled, noEntries, queueSend, withLeaseRequest } from '@quorate/replicated-log';
 import type { PendingSend } from '@quorate/replicated-log';
 import type { ZabMessage } from '../messages.ts';
+import type { PeerStage } from '../replication/progress.ts';
 import { maybeProposeEpoch } from './discovery.ts';
 import { becomeLooking } from './sessions.ts';
 import type { ZabState } from '../state.ts';
@@ -57,31 +58,34 @@ function maybeBeginNewEpoch(state: ZabState): void {
 const strandedTimeouts = 3;
 
 /**
- * Steps down without a quorum of synchronised followers. A leader whose disk is stalled steps down too: it cannot make progress,
+ * Steps down without a quorum of followers. A leader whose disk is stalled steps down too: it cannot make progress,
  * but its pings would prevent a new election for ever.
  */
 function checkQuorum(state: ZabState): void {
   const { peers, options } = state;
-  const reached = reachesQuorum(state);
+  // A new epoch would only send the same history again to a follower that is receiving it.
+  const reached = reachesQuorum(state, ['synced', 'new-leader', 'stream', 'snap']);
   const isStalled = peers.length > 0 && isDiskStalled(state, options.electionTimeoutMs);
   if (reached && !isStalled) return;
   if (state.tracing) state.out.trace.push({ event: reached ? 'disk-hangs' : 'quorum-lost', epoch: state.currentEpoch });
   becomeLooking(state);
 }
 
-function reachesQuorum(state: ZabState): boolean {
+function reachesQuorum(state: ZabState, stages: readonly PeerStage[]): boolean {
   const { self, peerById, options, now, phase } = state;
   return isQuorum(state.quorum, (id) => {
     if (id === self) return true;
     const peer = peerById.get(id);
     if (peer === undefined || peer.link === 0 || now - peer.lastContactAt > options.electionTimeoutMs) return false;
-    return peer.stage === 'synced' || (phase === 'synchronization' && peer.stage !== 'none');
+    return stages.includes(peer.stage) || (phase === 'synchronization' && peer.stage !== 'none');
   });
 }
 
 /** True if this member leads a quorum of synchronised followers, and is not handing over. */
 export function isEstablished(state: ZabState): boolean {
-  return state.role === 'leading' && state.phase === 'broadcast' && state.transferTarget === 0 && reachesQuorum(state);
+  return (
+    state.role === 'leading' && state.phase === 'broadcast' && state.transferTarget === 0 && reachesQuorum(state, ['synced'])
+  );
 }
 
 /** Sends one shared ping to all learners if it is due or a read round has just begun. */
