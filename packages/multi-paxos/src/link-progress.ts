@@ -1,6 +1,7 @@
 import { sameEpoch } from '@quorate/interface';
 import type { LinkProgress } from '@quorate/interface';
 import { never } from './catch-up/gaps.ts';
+import { awaitsPromise } from './election/election.ts';
 import { followLeader, resetElectionTimer } from './election/roles.ts';
 import type { Peer } from './replication/progress.ts';
 import type { MultiPaxosState } from './state.ts';
@@ -25,10 +26,12 @@ function onDelayed(state: MultiPaxosState, peer: Peer): void {
 
 /** A large Accept, promise or LearnReply is arriving. Asking again would only put a copy behind that message. */
 function onReceiving(state: MultiPaxosState, peer: Peer): void {
-  const { catchUp, now } = state;
+  const { catchUp, phase1, now } = state;
   const untilMs = now + state.options.electionTimeoutMs / 2;
-  if (state.phase1 !== undefined) {
-    state.phase1.progressAt = now;
+  if (phase1 !== undefined && awaitsPromise(state, peer.id)) {
+    phase1.progressAt = now;
+    phase1.reached = Math.max(phase1.reached, phase1.fromSlot - 1);
+    phase1.partialSteps += 1;
     peer.prepareAgainAt = untilMs;
   }
   const isAnswer = catchUp.askedAt !== never && peer.learnAskedFrom === state.commitIndex + 1;

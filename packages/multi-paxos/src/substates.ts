@@ -19,6 +19,8 @@ export interface Phase1 {
   reached: Index;
   reported: Index;
   reportAt: number;
+  /** Counts the signs of progress within single chunks. The reports add this count to `reached`, so that their slot keeps rising. */
+  partialSteps: number;
   /**
    * When the newest chunk of a promise arrived. `leadAt` is when this member stops waiting for a better quorum and leads with the
    * promises it has, or Infinity if it is not waiting.

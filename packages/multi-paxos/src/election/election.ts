@@ -62,6 +62,7 @@ function becomePreparing(state: MultiPaxosState): void {
     reached: 0,
     reported: 0,
     reportAt: 0,
+    partialSteps: 0,
     progressAt: state.now,
     leadAt: Number.POSITIVE_INFINITY,
   };
@@ -78,7 +79,7 @@ function prepareMs(state: MultiPaxosState): number {
   return 2 * state.options.heartbeatMs;
 }
 
-function awaitsPromise(state: MultiPaxosState, id: MemberId): boolean {
+export function awaitsPromise(state: MultiPaxosState, id: MemberId): boolean {
   const isAsked = state.peerById.get(id)?.isVoter === true;
   return state.phase1 !== undefined && isAsked && !isComplete(state.phase1, state.phase1.answers.get(id));
 }
@@ -116,13 +117,14 @@ export function sendPrepares(state: MultiPaxosState): void {
  * is transferred. Returns when to call this again.
  */
 function reportProgress(state: MultiPaxosState, phase1: Phase1): number {
-  if (phase1.reached === phase1.reported) return Number.POSITIVE_INFINITY;
+  const progress = phase1.reached + phase1.partialSteps;
+  if (progress === phase1.reported) return Number.POSITIVE_INFINITY;
   if (state.now < phase1.reportAt) return phase1.reportAt;
-  phase1.reported = phase1.reached;
+  phase1.reported = progress;
   phase1.reportAt = state.now + prepareMs(state);
   for (const { id, isVoter, link } of state.peers) {
     if (!isVoter || link === 0 || awaitsPromise(state, id)) continue;
-    send(state, id, 'control', { kind: 'prepare', ballot: state.ballot, fromSlot: phase1.reached + 1 }, true);
+    send(state, id, 'control', { kind: 'prepare', ballot: state.ballot, fromSlot: progress + 1 }, true);
   }
   return Number.POSITIVE_INFINITY;
 }
@@ -163,7 +165,7 @@ export function onPrepare(state: MultiPaxosState, from: MemberId, { ballot, from
   if (fromSlot > state.promiseAskedFrom) {
     state.promiseAskedFrom = fromSlot;
     resetElectionTimer(state);
-  }
+  } else if (state.now < (state.peerById.get(from)?.sendingUntil ?? 0)) return; // The promise is still on its way.
   afterGrantExpires(state, from, () => {
     if (sameEpoch(ballot, state.promised) && instanceOf(ballot) === state.instance.number)
       sendPromise(state, from, ballot, fromSlot);
