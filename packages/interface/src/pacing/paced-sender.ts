@@ -114,6 +114,13 @@ export class PacedSender {
     this.transport.send(this.link, lane.name, [this.header(lane, bits)]);
   }
 
+  /** The bytes for which no receipt is due have arrived during the pause, and must not fill the smaller window. */
+  private restart(): void {
+    this.inFlight -= this.log.unasked + this.bulk.unasked;
+    this.log.unasked = this.bulk.unasked = 0;
+    this.window.restart();
+  }
+
   private count(lane: LaneState, bytes: number): void {
     this.inFlight += bytes;
     lane.unstamped += bytes;
@@ -123,7 +130,7 @@ export class PacedSender {
   private header(lane: LaneState, bits: number): Uint8Array {
     const nowMs = this.host.monotonicMs();
     const hasPaused = nowMs - this.stampedMs > pauseMs;
-    if (hasPaused && this.queuedBytes === 0) this.window.restart();
+    if (hasPaused && this.queuedBytes === 0) this.restart();
     const asks = hasPaused || (bits & flags.asks) !== 0 || 4 * lane.unasked >= this.window.bytes;
     const stamp = { sentMs: nowMs >>> 0, bytes: asks ? lane.unasked : 0, inFlight: this.inFlight };
     this.stampedMs = nowMs;

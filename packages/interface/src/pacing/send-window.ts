@@ -8,6 +8,8 @@ const maxBytes = 64 * 1_048_576;
 const maxFragmentBytes = 32_768;
 /** Receipts that arrive within this time of the first form a burst. */
 const burstMs = 10;
+/** A burst counts without one receipt, which is a quarter of the window. This factor therefore doubles the window. */
+const burstFactor = 8 / 3;
 
 /** How many bytes a link may have in flight: what the link carries in a round trip plus `queueMs`. */
 export class SendWindow {
@@ -37,7 +39,7 @@ export class SendWindow {
     const factor = Math.min(2, (this.roundTripMs + queueMs) / tookMs);
     const fitting = factor < 1 ? factor * inFlight : Math.max(this.bytes, factor * inFlight);
     // A narrow link spreads its receipts. A busy process answers late but all at once, and a small window would only slow that process more.
-    this.resize(Math.max(fitting, 2 * (this.burstBytes - bytes)));
+    this.resize(Math.max(fitting, burstFactor * (this.burstBytes - bytes)));
   }
 
   private resize(bytes: number): void {
