@@ -150,7 +150,10 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const apply: Apply<M> = new Apply(member, waiters, {
     applied,
     tenureBegun: () => later().tenures.begun(),
-    stale: (sequence) => proposals.neverAppended(sequence, 'E_NOT_READY'),
+    stale(sequence, envelope) {
+      proposals.patches?.skipped(envelope);
+      proposals.neverAppended(sequence, 'E_NOT_READY');
+    },
     firstCommand: (stamp) => later().deploySnapshots?.firstCommand(stamp),
     activated: (index) => later().deploySnapshots?.activated(index),
   });

@@ -38,8 +38,8 @@ interface ApplyEvents {
   readonly applied: ((ordinal: number) => void) | undefined;
   /** Called for each applied `beginTenure` command, before its proposer gets the reply. */
   tenureBegun(): void;
-  /** Called for a caller's command whose patch was skipped, so that it must be sent again. */
-  stale(sequence: number): void;
+  /** Called for a command whose patch was skipped, so that it must be sent again. `sequence` is 0 if no caller waits here. */
+  stale(sequence: number, envelope: EnvelopeReader): void;
   /** Called after the first command that this process applies. */
   firstCommand(stamp: Stamp): void;
   /** Called for each entry that activates a version, unless it is the first entry of a new cluster. */
@@ -342,7 +342,7 @@ export class Apply<M> {
         return member.log('info', activationText(this.applied + 1, member.versionInForce, member.options.stateMachine));
       case 'stale-patch':
         member.counters.voided += 1;
-        return this.events.stale(sequence);
+        return this.events.stale(sequence, this.interpreter.reader);
       case 'old-version':
         return;
       case 'session-opened':

@@ -22,12 +22,12 @@ interface Loading extends ForwardedFrame {
 /** Proposes or refuses forwarded batches. They wait, in order, until `DurableState.preload` has read what their commands need. */
 export class ForwardedBatches<M> {
   private readonly member: Member<M>;
-  private readonly proposals: Uses<Proposals<M>, 'parts' | 'proposeForwarded'>;
+  private readonly proposals: Uses<Proposals<M>, 'parts' | 'patches' | 'proposeForwarded'>;
   private readonly holdsCommands: () => boolean;
   private queue: Loading[] = [];
   private isPosted = false;
 
-  constructor(proposals: Uses<Proposals<M>, 'parts' | 'proposeForwarded'>, holdsCommands: () => boolean) {
+  constructor(proposals: Uses<Proposals<M>, 'parts' | 'patches' | 'proposeForwarded'>, holdsCommands: () => boolean) {
     this.member = proposals.parts.member;
     this.proposals = proposals;
     this.holdsCommands = holdsCommands;
@@ -50,6 +50,7 @@ export class ForwardedBatches<M> {
 
   private done({ link, message, raw }: ForwardedFrame, isDeposed: boolean): void {
     const refusal = this.forwardRefusal(raw.length) ?? (isDeposed ? 'E_NOT_READY' : undefined);
+    if (refusal === 'E_NOT_READY') this.proposals.patches?.refused(message, raw);
     if (refusal === undefined) this.proposals.proposeForwarded(link, message, raw);
     else this.proposals.parts.forwarding.refuse(link, message.token, refusal);
   }

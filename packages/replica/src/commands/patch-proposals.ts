@@ -1,11 +1,12 @@
 import { ConsensusError, invariant } from '@quorate/interface';
-import type { RoleChange, Stamp } from '@quorate/interface';
+import type { Forward, RoleChange, Stamp } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds, EnvelopeReader } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';
 import type { Patches } from '../deploys/application.ts';
 import type { Features } from '../features/features.ts';
 import type { Member } from '../member.ts';
+import { type Call, CallOrder } from './call-order.ts';
 import { prepareCommand, type PrepareParts } from './prepare-command.ts';
 
 export type PatchParts<M> = PrepareParts<M> & {
@@ -22,6 +23,7 @@ const notRun = new Uint8Array(0);
  * that has applied its whole log. Safety rests on the base that each patch names: a wrong prediction here only makes patches stale.
  */
 export class PatchProposals<M> {
+  readonly order: CallOrder<M>;
   private readonly parts: PatchParts<M>;
   private readonly patches: Patches;
   private readonly reader = new EnvelopeReader();
@@ -37,6 +39,7 @@ export class PatchProposals<M> {
   constructor(parts: PatchParts<M>, patches: Patches) {
     this.parts = parts;
     this.patches = patches;
+    this.order = new CallOrder(parts.member);
   }
 
   /** False while the functions of existing data run as commands, because a member could not read a patch. */
@@ -48,6 +51,7 @@ export class PatchProposals<M> {
   holdsCommands(hasOpenRuns: boolean): boolean {
     const { member, apply } = this.parts;
     if (this.role !== member.role || this.isFull) this.endChain();
+    if (this.role?.leader !== member.role?.leader) this.order.leaderChanged();
     this.role = member.role;
     if (this.patches.isOpen || !member.leading) return false;
     if (member.role?.settled !== true) return true;
@@ -66,6 +70,16 @@ export class PatchProposals<M> {
     this.patches.close();
   }
 
+  /** Called for each skipped patch in the log. While a chain is open, `prepare` has seen that coming. */
+  skipped(call: Call): void {
+    if (this.parts.member.leading && !this.patches.isOpen) this.order.putOff(call);
+  }
+
+  /** Called for a forwarded batch that its sender will send again. */
+  refused({ lengths }: Forward, raw: Uint8Array): void {
+    if (this.reader.read(raw, raw.length - (lengths.at(-1) ?? 0), raw.length) === 'ok') this.order.putOff(this.reader);
+  }
+
   /** Returns the patch that the leader must propose for the command in a stamped envelope. */
   prepare(envelope: Uint8Array, { clusterMs, wallMs }: Pick<Stamp, 'clusterMs' | 'wallMs'>): Uint8Array | ConsensusError {
     const { member, apply } = this.parts;
@@ -77,7 +91,9 @@ export class PatchProposals<M> {
     // A small command can have a large patch, which no limit on commands has counted.
     const maxPendingBytes = member.memory.isOverbooked ? 0 : member.options.limits.core.windowBytes;
     this.isFull ||= patches.pendingBytes > maxPendingBytes;
-    if (this.isFull || this.isSkipped(claim)) return notRun;
+    const isPutOff = this.isFull || this.order.wouldOvertake(reader);
+    if (isPutOff) this.order.putOff(reader);
+    if (isPutOff || this.isSkipped(claim)) return notRun;
     // Entries of the replica may come between, so these numbers are lower bounds. They still increase along the log.
     const [ordinal, index] = [Math.max(this.ordinal, apply.ordinal) + 1, Math.max(this.index, apply.applied) + 1];
     const stamp = { clusterMs, wallMs, ordinal, index };

@@ -64,6 +64,8 @@ export class Proposals<M> {
   readonly refusals: Refusals<M>;
   readonly inDoubt: InDoubtCommands<M>;
   readonly parts: ProposalParts<M>;
+  /** Defined if the state has mutations. */
+  readonly patches: PatchProposals<M> | undefined;
   /** The index of the last command that this member has appended as the leader. */
   appendedUpTo: Index = 0;
   private slab: CommandSlab;
@@ -71,8 +73,6 @@ export class Proposals<M> {
   private builder: RunBuilder;
   private batch = new SequenceList();
   private readonly runs = new OpenRuns();
-  /** Defined if the state has mutations. */
-  private readonly patches: PatchProposals<M> | undefined;
   private nextId = 1;
   /** The highest index that may hold a command forwarded by another member. */
   private forwardedUpTo: Index = 0;
@@ -176,7 +176,8 @@ export class Proposals<M> {
     }
     const link = forwarding.leaderLink();
     if (link === undefined) return;
-    while (this.waiters.hasWaiting && forwarding.hasRoom(link) && this.collect(member.memory.beginBatch(true)))
+    const mayGo = this.patches?.order.awaitsReturns(this.waiters, now) !== true;
+    while (mayGo && this.waiters.hasWaiting && forwarding.hasRoom(link) && this.collect(member.memory.beginBatch(true)))
       this.forward(link);
     // No event reports when the link's send queue has room again, so poll.
     if (this.waiters.hasWaiting)
@@ -408,6 +409,7 @@ export class Proposals<M> {
     const { waiters } = this;
     if (!waiters.isDispatched(sequence) || this.refusals.answerRefused(sequence, code)) return;
     waiters.requeue(sequence);
+    this.patches?.order.returned();
     const { member } = this.parts;
     this.holdUntilMs = member.now() + member.options.limits.retryMs;
   }
