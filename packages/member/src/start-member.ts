@@ -94,7 +94,7 @@ async function startMachine<M>(
     partsFor: () => ({ ...replicaSettingsOf(options, urlRules), codec, stateMachine, onEvent }),
     onCreated(replica) {
       if (replica.hooks?.linkCauses !== undefined) replica.hooks.linkCauses.translate = inOptionTerms;
-      limitMemory(replica, platform.memory, host, { isOneText: plain !== undefined });
+      limitMemory(replica, platform.memory, host, { stateMachine });
       observers = observeReplica(replica, plain, host);
     },
   });

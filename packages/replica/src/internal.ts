@@ -3,7 +3,7 @@ export { counterAfterRecovery } from './apply/fencing-tokens.ts';
 export { Interpreter } from './apply/interpreter.ts';
 export { ReplyCollector } from './apply/reply-collector.ts';
 export { applicationKey } from './deploys/application.ts';
-export type { Application, ApplicationContext, Patches } from './deploys/application.ts';
+export type { Application, ApplicationContext, FrozenHash, Patches } from './deploys/application.ts';
 export { checkWakeUps } from './check-wake-ups.ts';
 export { reportCertificates } from './member-runtime.ts';
 export { memoryGateOf } from './memory/gate-of.ts';

@@ -1,3 +1,5 @@
+import type { View } from './mutations/patches/store.ts';
+
 /** The work of one step, in characters. A value counts as `valueWork` of them. */
 const stepWork = 32_768;
 const valueWork = 16;
@@ -16,8 +18,8 @@ interface Frame {
  * Implements `stateHashInSteps` for a plain state. The hash is a sum over all values with their paths, so it ignores the order of keys,
  * and like JSON it ignores `undefined` properties and the sign of zero. Members of different releases compare it, so it must never change.
  */
-export function plainHash(state: object): () => number | undefined {
-  const stack = [frameOf([state], 0)];
+export function plainHash(state: object, view?: View): () => number | undefined {
+  const stack = [frameOf([state], 0, view)];
   let sum = 0;
   return () => {
     for (let work = 0; work < stepWork; work += valueWork) {
@@ -29,7 +31,7 @@ export function plainHash(state: object): () => number | undefined {
       }
       const position = frame.next++;
       const key = frame.keys?.[position];
-      const value = frame.values[key ?? position];
+      const value = view === undefined ? frame.values[key ?? position] : view.get(frame.values, key ?? position);
       if (value === undefined) continue;
       const path = key === undefined ? mix(frame.path, position) : mixText(frame.path, key);
       sum = (sum + mix(mixValue(path, value), 0)) | 0;
@@ -37,7 +39,7 @@ export function plainHash(state: object): () => number | undefined {
       if (typeof value !== 'object' || value === null) continue;
       // A state that contains itself has no end. Its snapshots report that mistake.
       if (isOpen(stack, value)) return 0;
-      stack.push(frameOf(value, path));
+      stack.push(frameOf(value, path, view));
     }
     return undefined;
   };
@@ -47,9 +49,10 @@ function isOpen(stack: readonly Frame[], value: object): boolean {
   return stack.some(({ values }) => values === value);
 }
 
-function frameOf(value: object, path: number): Frame {
-  const keys = Array.isArray(value) ? undefined : Object.keys(value);
-  return { values: value as Frame['values'], keys, length: (keys ?? (value as unknown[])).length, path, next: 0 };
+function frameOf(value: object, path: number, view: View | undefined): Frame {
+  const keys = Array.isArray(value) ? undefined : (view ?? Object).keys(value);
+  const { length } = keys ?? view?.items(value as unknown[]) ?? (value as unknown[]);
+  return { values: value as Frame['values'], keys, length, path, next: 0 };
 }
 
 /** V8 has many kinds of strings, and would look the method up again for each character. */

@@ -95,6 +95,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
       reads.changed();
       if (isPatch(command)) return patches.apply(command, stamp, out);
       patches.leave('commands');
+      patches.hasRunCommands = true;
       return run(state, command, stamp, out);
     },
     ...reading(reads),

@@ -22,6 +22,10 @@ export interface Patches {
   readonly areMade: boolean;
   /** What has changed the state last. */
   readonly history: 'empty' | 'commands' | 'patches';
+  /** True once this process has applied a command that is no patch. */
+  readonly hasRunCommands: boolean;
+  /** True if the snapshot that is being restored is collected, joined, and parsed as one text. */
+  readonly restoresOneText: boolean;
   /** True while `prepare` returns patches, each on top of those that were proposed. Any other change of the state ends such a chain. */
   readonly isOpen: boolean;
   readonly pendingBytes: number;
@@ -32,6 +36,16 @@ export interface Patches {
   proposed(onApplied: (() => void) | undefined): void;
   /** True if a patch was made on the current state. Either `apply` or `close` must be called next. */
   follows(patch: Uint8Array, ordinal: number): boolean;
+  /** Begins to hash the current state, if `history` is `patches`. */
+  hash(): FrozenHash | undefined;
+}
+
+/** Has the result of `stateHashInSteps`, although patches are applied between its steps. */
+export interface FrozenHash {
+  /** True once a command or an upgrade has changed the state. No further step may be taken. */
+  readonly isLost: boolean;
+  readonly step: () => number | undefined;
+  close(): void;
 }
 
 /** What an {@link Application} may ask of its replica. */

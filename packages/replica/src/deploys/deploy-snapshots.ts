@@ -22,12 +22,13 @@ const catchUpMs = 500;
 
 /**
  * Keeps old commands from running through new code, by a snapshot at each orderly stop and at each activation of a version. Such a snapshot
- * keeps no log for others, because a member that joins later would replay that log.
+ * keeps no log for others, because a member that joins later would replay that log. Patches run no code, so they need no snapshot.
  */
 export class DeploySnapshots<M> {
   /** The end of the wait for the leader, while this member stops. */
   controlDeadlineMs: number = Number.POSITIVE_INFINITY;
   stage: 'running' | 'catching-up' | 'writing' | 'done' = 'running';
+  private activatedAt: Index = 0;
   private readonly parts: DeploySnapshotParts<M>;
   private readonly application: Application;
 
@@ -38,6 +39,7 @@ export class DeploySnapshots<M> {
 
   /** Called for the entry that activates a version, unless the state is still the initial state. */
   activated(index: Index): void {
+    this.activatedAt = index;
     if (this.application.needsLog()) return;
     // A snapshot that fails logs its own error.
     this.parts.snapshots.calls.add(index, Number.POSITIVE_INFINITY, () => undefined);
@@ -77,7 +79,8 @@ export class DeploySnapshots<M> {
 
   private get isNeeded(): boolean {
     const { apply, snapshots } = this.parts;
-    return apply.changedAt > (snapshots.current?.index ?? 0) && !this.application.needsLog();
+    const codeRanAt = this.application.patches.hasRunCommands ? apply.changedAt : this.activatedAt;
+    return codeRanAt > (snapshots.current?.index ?? 0) && !this.application.needsLog();
   }
 
   private write(): void {

@@ -33,11 +33,11 @@ export class StateChecks<M> {
   private hashedIndex: Index = 0;
   private hashedVersion = 0;
   private wasCaughtUp = false;
+  private affordableAtMs = 0;
   // The remaining fields are those of the leader.
   private round: Round | undefined;
   private wanted: 'no' | 'in-turn' | 'at-once' = 'no';
   private begunAtMs = 0;
-  private affordableAtMs = 0;
 
   constructor(parts: DivergenceParts<M>, difference: Difference<M>) {
     this.parts = parts;
@@ -72,8 +72,10 @@ export class StateChecks<M> {
     else if (step === steps.answered) this.takeAnswer(from, message);
     else if (step === steps.result) this.difference.record(message);
     else if (step === steps.asked)
-      this.hasher.begin(index, isUrgent, (hash, pauseMs) => {
-        [this.hashedIndex, this.hashedVersion] = [index, this.parts.member.versionInForce];
+      this.hasher.begin(index, isUrgent, (hash, pauseMs, version) => {
+        [this.hashedIndex, this.hashedVersion] = [index, version];
+        // A follower keeps the pause too, or it would begin its leadership with a comparison.
+        this.affordableAtMs = Math.max(this.affordableAtMs, this.parts.member.now() + pauseMs);
         this.send(from, { step: steps.answered, index, pauseMs, hashes: hash === undefined ? [] : [hash] });
         if (hash === undefined) this.want(false);
       });

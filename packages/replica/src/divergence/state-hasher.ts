@@ -1,4 +1,5 @@
 import type { Index } from '@quorate/interface';
+import { applicationOf, type FrozenHash } from '../deploys/application.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
 
 /** The pause after a hash, as a multiple of its cost. That keeps comparisons below 1 % of the time. */
@@ -16,13 +17,16 @@ const spentUntilMs = new WeakMap<object, number>();
 interface Job {
   readonly index: Index;
   readonly isUrgent: boolean;
-  readonly done: (hash: number | undefined, pauseMs: number) => void;
+  readonly done: (hash: number | undefined, pauseMs: number, version: number) => void;
+  /** The version that was active at the first step. */
+  version?: number;
+  frozen?: FrozenHash | undefined;
   step: (() => number | undefined) | undefined;
   costMs: number;
   longestMs: number;
 }
 
-/** Hashes the state at a given index, in time slices. Later entries wait meanwhile, but messages and heartbeats do not. */
+/** Hashes the state at a given index, in time slices. Messages, heartbeats and patches go on meanwhile, but commands wait. */
 export class StateHasher<M> {
   /** True once the state machine has failed, or has proved too slow. */
   isDisabled = false;
@@ -37,12 +41,14 @@ export class StateHasher<M> {
 
   /** Replaces the job in progress. `done` gets no hash if the state has passed `index`. */
   begin(index: Index, isUrgent: boolean, done: Job['done']): void {
+    this.cancel();
     this.job = { index, isUrgent, done, step: undefined, costMs: 0, longestMs: 0 };
     this.parts.apply.stopAt(index);
   }
 
   cancel(): void {
     if (this.job !== undefined) this.parts.apply.stopAt(Number.POSITIVE_INFINITY);
+    this.job?.frozen?.close();
     this.job = undefined;
   }
 
@@ -50,7 +56,7 @@ export class StateHasher<M> {
     const { job } = this;
     if (job === undefined) return;
     const { member, apply } = this.parts;
-    if (this.isDisabled || apply.paused || apply.begun > job.index) return this.end(job, undefined);
+    if (this.isDisabled || apply.paused || (job.frozen?.isLost ?? apply.begun > job.index)) return this.end(job, undefined);
     if (apply.applied < job.index) return;
     const startMs = member.now();
     let hash: number | undefined;
@@ -65,12 +71,21 @@ export class StateHasher<M> {
 
   private slice(job: Job, startMs: number): number | undefined {
     const { member } = this.parts;
-    const { stateMachine, limits } = member.options;
-    job.step ??= stateMachine.stateHashInSteps?.() ?? (() => stateMachine.stateHash?.() ?? Number.NaN);
+    const { limits } = member.options;
+    job.step ??= this.open(job);
     let hash = job.step();
     for (let i = 1; hash === undefined && i < maxSteps && member.now() < startMs + limits.sliceMs; i++) hash = job.step();
     if (hash === undefined || (Number.isSafeInteger(hash) && hash >= 0)) return hash;
     throw new TypeError('it must return a non-negative safe integer');
+  }
+
+  private open(job: Job): () => number | undefined {
+    const { member, apply } = this.parts;
+    const { stateMachine } = member.options;
+    job.version = member.versionInForce;
+    job.frozen = applicationOf(stateMachine)?.patches.hash();
+    if (job.frozen !== undefined) apply.stopAt(Number.POSITIVE_INFINITY);
+    return job.frozen?.step ?? stateMachine.stateHashInSteps?.() ?? (() => stateMachine.stateHash?.() ?? Number.NaN);
   }
 
   private checkBlocking({ longestMs }: Job): void {
@@ -94,6 +109,6 @@ export class StateHasher<M> {
       pauseMs += Math.max(0, (spentUntilMs.get(member.share.pool) ?? 0) - member.now());
       spentUntilMs.set(member.share.pool, member.now() + pauseMs);
     }
-    job.done(hash, Math.ceil(pauseMs));
+    job.done(hash, Math.ceil(pauseMs), job.version ?? member.versionInForce);
   }
 }

@@ -12,7 +12,7 @@ const maxExpansion = 64;
 export interface InstallLimit {
   readonly source: MemorySource;
   /** True if the state machine collects the snapshot, joins it, and parses it as one text. */
-  readonly isOneText: boolean;
+  readonly isOneText: () => boolean;
 }
 
 /**
@@ -43,7 +43,7 @@ export function guardInstall(sink: SnapshotSink, meta: SnapshotMeta, { source, i
       check(noMemory);
     },
     finish() {
-      if (isOneText) check({ heapBytes: bytes, totalBytes: 2 * bytes });
+      if (isOneText()) check({ heapBytes: bytes, totalBytes: 2 * bytes });
       sink.finish();
     },
   };

@@ -1,4 +1,5 @@
 import type { Host } from '@quorate/interface';
+import { applicationOf } from '../deploys/application.ts';
 import type { Replica } from '../replica.ts';
 import { memoryGateOf } from './gate-of.ts';
 import { MemoryBudget } from './memory-budget.ts';
@@ -9,10 +10,11 @@ export function limitMemory(
   replica: Replica,
   source: MemorySource | undefined,
   host: Host,
-  { isOneText = false, limitsOwnMemory = false }: { readonly isOneText?: boolean; readonly limitsOwnMemory?: boolean },
+  { stateMachine, limitsOwnMemory = false }: { readonly stateMachine?: object; readonly limitsOwnMemory?: boolean },
 ): void {
   if (source === undefined) return;
   const gate = memoryGateOf(replica);
-  gate.installLimit = { source, isOneText };
+  const patches = stateMachine && applicationOf(stateMachine)?.patches;
+  gate.installLimit = { source, isOneText: () => patches?.restoresOneText === true };
   if (!limitsOwnMemory) gate.limitBy(new MemoryBudget(source, host));
 }

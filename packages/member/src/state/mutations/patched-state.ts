@@ -1,6 +1,6 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp } from '@quorate/interface';
-import type { Patches } from '@quorate/replica/internal';
+import type { FrozenHash, Patches } from '@quorate/replica/internal';
 import { traitsOf } from '../deploys/object-traits.ts';
 import { writeNote } from '../deploys/snapshot-note.ts';
 import { currentRules } from '../deploys/state-rules.ts';
@@ -33,6 +33,8 @@ export interface StateOwner {
  */
 export class PatchedState implements Patches {
   history: Patches['history'] = 'empty';
+  hasRunCommands = false;
+  restoresOneText = false;
   readonly areMade: boolean;
   readonly #definition: Mutations;
   readonly #owner: StateOwner;
@@ -131,9 +133,19 @@ export class PatchedState implements Patches {
     return this.history === 'patches' ? this.#snapshots.begin(this.#owner.state(), this.#note()) : undefined;
   }
 
+  hash(): FrozenHash | undefined {
+    return this.history === 'patches' ? this.#snapshots.hash(this.#owner.state()) : undefined;
+  }
+
   restore(whole: SnapshotSink, version: number): SnapshotSink {
-    return slicedRestore(whole, (state, head, bytes) => {
+    this.restoresOneText = false;
+    const write = (chunk: Uint8Array): void => {
+      this.restoresOneText = true;
+      whole.write(chunk);
+    };
+    return slicedRestore({ ...whole, write }, (state, head, { bytes, wideKeys }) => {
       this.close();
+      this.#snapshots.wideKeys = wideKeys;
       [this.history, this.#head, this.#size.bytes] = ['patches', head, bytes];
       this.#owner.install(state, this.#note(), version);
     });

@@ -1,13 +1,16 @@
 import { directStore, type Key, type View } from '../patches/store.ts';
-
-/** Listing the keys of a wider object takes so long that the list is kept. */
-const maxNarrowKeys = 256;
+import { maxNarrowKeys, type WideKeys } from './wide-keys.ts';
 
 /** Shows a state as it was when this view was created. It must be told of each change beforehand. */
 export class FrozenView implements View {
   readonly #values = new WeakMap<object, Map<Key, unknown>>();
   readonly #keys = new WeakMap<object, readonly string[]>();
   readonly #items = new WeakMap<object, readonly unknown[]>();
+  readonly #wideKeys: WideKeys;
+
+  constructor(wideKeys: WideKeys) {
+    this.#wideKeys = wideKeys;
+  }
 
   get(owner: object, key: Key): unknown {
     if (Array.isArray(owner)) return this.items(owner)[key as number];
@@ -16,7 +19,7 @@ export class FrozenView implements View {
   }
 
   keys(object: object): readonly string[] {
-    const keys = this.#keys.get(object) ?? Object.keys(object);
+    const keys = this.#keys.get(object) ?? this.#wideKeys.list(object);
     if (keys.length > maxNarrowKeys) this.#keys.set(object, keys);
     return keys;
   }

@@ -1,6 +1,8 @@
+import { at } from '@quorate/interface';
 import { plainSize, slotSize } from '../../memory/plain-size.ts';
 import { isContainer, type Properties } from '../patches/store.ts';
 import type { FrozenView } from './frozen-view.ts';
+import { maxNarrowKeys, WideKeys } from './wide-keys.ts';
 
 /** A line ends once it has this length, and a longer value gets lines of its own. A value counts as `valueLength` at least. */
 const lineLength = 16_384;
@@ -43,19 +45,23 @@ function roomAfter(value: unknown, view: FrozenView, room: number): number {
 export class LineParser {
   /** The `plainSize` of what was parsed. */
   bytes = 0;
+  readonly wideKeys: WideKeys = new WideKeys();
   readonly #top: unknown[] = [];
-  readonly #open: object[] = [this.#top];
+  readonly #open: { readonly owner: object; count: number }[] = [{ owner: this.#top, count: 0 }];
 
   take(line: string): void {
-    const owner = this.#open.at(-1) as object;
+    const open = at(this.#open, this.#open.length - 1);
+    const { owner } = open;
     const isList = Array.isArray(owner);
     if (line === (isList ? ']' : '}') && owner !== this.#top) return void this.#open.pop();
     const end = line.endsWith('{') ? '}' : line.endsWith('[') ? ']' : '';
     const members = line.slice(line.startsWith(',') ? 1 : 0) + end;
     for (const [key, value] of Object.entries(JSON.parse(isList ? `[${members}]` : `{${members}}`) as Properties)) {
       (owner as Properties)[isList ? owner.length : key] = value;
+      this.wideKeys.written(owner, key, value);
+      if (!isList && open.count++ === maxNarrowKeys) this.wideKeys.list(owner);
       this.bytes += plainSize(value) + (owner === this.#top ? 0 : slotSize(owner, key));
-      if (end !== '') this.#open.push(value as object);
+      if (end !== '') this.#open.push({ owner: value as object, count: 0 });
     }
   }
 

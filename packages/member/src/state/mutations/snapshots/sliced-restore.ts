@@ -7,7 +7,10 @@ import { LineParser } from './json-lines.ts';
 const [newline, space] = [0x0a, 0x20];
 
 /** Parses a snapshot as it arrives if its note names a patch, and passes any other snapshot to `whole`. */
-export function slicedRestore(whole: SnapshotSink, install: (state: object, head: string, bytes: number) => void): SnapshotSink {
+export function slicedRestore(
+  whole: SnapshotSink,
+  install: (state: object, head: string, parser: LineParser) => void,
+): SnapshotSink {
   const parser = new LineParser();
   /** The note, or the beginning of a line. */
   const held: Uint8Array[] = [];
@@ -32,7 +35,7 @@ export function slicedRestore(whole: SnapshotSink, install: (state: object, head
     finish() {
       if (head === undefined || head === '') return whole.finish();
       if (held.some(({ length }) => length > 0)) throw new SyntaxError('the last line of the snapshot is incomplete');
-      return install(parser.finish(), head, parser.bytes);
+      return install(parser.finish(), head, parser);
     },
   };
 }

@@ -1,18 +1,23 @@
 import { encodeText } from '@quorate/interface';
 import type { SnapshotReader } from '@quorate/interface';
+import type { FrozenHash } from '@quorate/replica/internal';
+import { plainHash } from '../../plain-hash.ts';
 import { directStore, type Store } from '../patches/store.ts';
 import { FrozenView } from './frozen-view.ts';
 import { jsonLines } from './json-lines.ts';
+import { WideKeys } from './wide-keys.ts';
 
-/** Writes snapshots line by line, while patches go on changing the state through `store`. */
+/** Writes snapshots line by line and hashes in steps, while patches go on changing the state through `store`. */
 export class SlicedSnapshots {
-  /** The view of each open snapshot, and the function that reads all that is left of it. */
+  wideKeys: WideKeys = new WideKeys();
+  /** Each open view, and the function that ends its use. */
   readonly #open = new Map<FrozenView, () => void>();
 
   readonly store: Store = {
     ...directStore,
     set: (owner, key, value) => {
       for (const view of this.#open.keys()) view.beforeChange(owner, key);
+      this.wideKeys.written(owner, key, value);
       directStore.set(owner, key, value);
     },
     splice: (list, start, count, items) => {
@@ -22,7 +27,7 @@ export class SlicedSnapshots {
   };
 
   begin(state: object, note: string): SnapshotReader {
-    const view = new FrozenView();
+    const view = new FrozenView(this.wideKeys);
     let lines: IterableIterator<string, undefined> = jsonLines(state, view);
     let rest = encodeText(note);
     const close = (): void => void this.#open.delete(view);
@@ -45,9 +50,17 @@ export class SlicedSnapshots {
     };
   }
 
+  hash(state: object): FrozenHash {
+    const view = new FrozenView(this.wideKeys);
+    const hash = { isLost: false, step: plainHash(state, view), close: () => void this.#open.delete(view) };
+    this.#open.set(view, () => (hash.isLost = true));
+    return hash;
+  }
+
   /** Must be called before the state changes in any other way than through `store`. */
   detach(): void {
-    for (const readAll of this.#open.values()) readAll();
+    for (const end of this.#open.values()) end();
     this.#open.clear();
+    this.wideKeys = new WideKeys();
   }
 }
