@@ -12,6 +12,14 @@ interface Prepared {
   readonly bytes: number;
 }
 
+interface Pending {
+  readonly id: string;
+  readonly writes: readonly Write[];
+  /** Must be called once the state has taken the patch. */
+  readonly applied: () => void;
+  next: Pending | undefined;
+}
+
 /** The patches that a leader has proposed one after another, and has not applied yet. */
 export class Chain {
   pendingBytes = 0;
@@ -20,7 +28,8 @@ export class Chain {
   #known: object | undefined;
   readonly #settings: { readonly name: string; readonly maxBytes: number };
   readonly #overlay = new Overlay();
-  readonly #pending = new Map<string, { readonly writes: readonly Write[]; readonly applied: () => void }>();
+  #oldest: Pending | undefined;
+  #newest: Pending | undefined;
   #prepared: Prepared | undefined;
   #last: string | undefined;
   #count = 0;
@@ -41,11 +50,11 @@ export class Chain {
     const { name, maxBytes } = this.#settings;
     const [base, id] = [this.#last ?? head, `${name}.${++this.#count}`];
     let outcome = runMutation(this.#definition, { state: this.#state, view: this.#overlay }, command, stamp);
-    let patch = encodePatch({ base, id, ...outcome });
+    let patch = encodePatch(base, id, outcome);
     if (patch.length > maxBytes) {
       const what = `the changes, events and reply of this mutation have ${patch.length} bytes, but the limit is ${maxBytes}`;
       outcome = refused(`${what}. Nothing was changed. Split the mutation.`, { code: 'E_TOO_LARGE' });
-      patch = encodePatch({ base, id, ...outcome });
+      patch = encodePatch(base, id, outcome);
     }
     this.#prepared = { id, writes: outcome.resolved, bytes: patch.length };
     return patch;
@@ -64,19 +73,25 @@ export class Chain {
     applyWrites(writes, this.#state, this.#overlay);
     const release = this.#overlay.endPatch();
     const applied = (): void => {
-      this.#pending.delete(id);
+      this.#oldest = pending.next;
+      if (pending.next === undefined) this.#newest = undefined;
+      // A dead item in the old generation would otherwise keep all later ones alive.
+      pending.next = undefined;
       this.pendingBytes -= bytes;
       release();
       onApplied?.();
     };
-    this.#pending.set(id, { writes, applied });
+    const pending: Pending = { id, writes, applied, next: undefined };
+    if (this.#newest === undefined) this.#oldest = pending;
+    else this.#newest.next = pending;
+    this.#newest = pending;
     this.pendingBytes += bytes;
     this.#prepared = undefined;
     this.#last = id;
   }
 
-  /** Returns a patch of this chain, with the function to call once the state has taken it. */
-  find(id: string): { readonly writes: readonly Write[]; readonly applied: () => void } | undefined {
-    return this.#pending.get(id);
+  /** Returns the oldest pending patch if it has this id. No other can be applied next. */
+  find(id: string): Pending | undefined {
+    return this.#oldest?.id === id ? this.#oldest : undefined;
   }
 }

@@ -40,6 +40,8 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
   readonly step: Slot;
   protected readonly call: Call;
   readonly #parent: Draft | undefined;
+  /** Most drafts have one child, and need no map. */
+  #firstChild: Draft | undefined;
   #children: Map<Slot, Draft> | undefined;
 
   constructor(call: Call, original: object, parent: Draft | undefined, step: Key) {
@@ -112,6 +114,8 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
   protected valueIn(slot: Slot, old: unknown): unknown {
     if (this.written?.has(slot) === true) return this.written.get(slot);
     if (!isContainer(old)) return old === undefined ? absent : old;
+    this.#firstChild ??= this.call.draftOf(old, this, slot);
+    if (this.#firstChild.step === slot) return this.#firstChild.proxy;
     let child = (this.#children ??= new Map<Slot, Draft>()).get(slot);
     if (child === undefined) this.#children.set(slot, (child = this.call.draftOf(old, this, slot)));
     return child.proxy;
