@@ -3,9 +3,10 @@ import { defineState } from '../../src/index.ts';
 import { protocols, times } from '../fixtures/cluster.ts';
 import { Deployed } from '../fixtures/deploys.ts';
 
+const byCaller: Record<string, number> = {};
 const counts = defineState({
   name: 'counts',
-  initial: { text: '', byCaller: {} as Record<string, number> },
+  initial: { text: '', byCaller },
   mutations: {
     next(state, { caller, length }: { caller: string; length: number }) {
       const count = state.byCaller[caller] ?? 0;

@@ -176,9 +176,9 @@ export class Proposals<M> {
     }
     const link = forwarding.leaderLink();
     if (link === undefined) return;
-    const mayGo = this.patches?.order.awaitsReturns(this.waiters, now) !== true;
-    while (mayGo && this.waiters.hasWaiting && forwarding.hasRoom(link) && this.collect(member.memory.beginBatch(true)))
-      this.forward(link);
+    if (this.patches?.order.awaitsReturns(this.waiters, now) !== true)
+      while (this.waiters.hasWaiting && forwarding.hasRoom(link) && this.collect(member.memory.beginBatch(true)))
+        this.forward(link);
     // No event reports when the link's send queue has room again, so poll.
     if (this.waiters.hasWaiting)
       this.holdUntilMs = now + (forwarding.hasRoom(link) ? memoryRetryMs : member.options.limits.retryMs);
