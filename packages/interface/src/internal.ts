@@ -13,3 +13,4 @@ export { firstScrubDelayMs } from './storage/first-scrub.ts';
 export { checkCommandId, isCommandId, maxIdBytes } from './validation/command-id.ts';
 export { PacedTransport } from './pacing/paced-transport.ts';
 export { saturationText } from './pacing/saturation.ts';
+export { fragmentsBit, pacedClientVersion } from './pacing/format.ts';

@@ -9,6 +9,10 @@ export const headerBytes = 16;
 /** Only the last fragment of a frame may be smaller. A link that cannot carry so much per timeout therefore counts as silent. */
 export const minFragmentBytes = 4096;
 
+/** A member announces that it understands fragments with this bit of its features, and a native client with this `maxVersion`. */
+export const fragmentsBit = 15;
+export const pacedClientVersion = 2;
+
 export const flags = {
   /** The fragment belongs to the bulk lane, and otherwise to the log lane. */
   bulk: 1,

@@ -121,6 +121,12 @@ export class PacedTransport implements Transport {
     return this.links.get(link)?.saturation.bytesPerSecond(this.options.host.monotonicMs());
   }
 
+  /** Returns the size of the link's incomplete frames that began to arrive before this time. */
+  arrivingBytes(id: LinkId, beforeMs: number): number {
+    const link = this.links.get(id);
+    return (link ? [link.log, link.bulk] : []).reduce((sum, lane) => (lane.beganMs < beforeMs ? sum + lane.bytes : sum), 0);
+  }
+
   closeLink(id: LinkId, reason: string): void {
     const link = this.links.get(id);
     if (link !== undefined) link.isBroken = true;

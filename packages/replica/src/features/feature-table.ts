@@ -1,4 +1,5 @@
 import type { StateMachine } from '@quorate/interface';
+import { fragmentsBit } from '@quorate/interface/internal';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { applicationOf } from '../deploys/application.ts';
 
@@ -65,7 +66,7 @@ const table = {
   },
   stateChecks: { bit: 12, isOffered: ({ options }: Setting): boolean => options.stateMachine.compareStates === true },
   stateRepairs: { bit: 13, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
-  fragments: { bit: 15 },
+  fragments: { bit: fragmentsBit as number },
 } as const;
 
 export type Feature = keyof typeof table;
