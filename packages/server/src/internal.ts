@@ -33,3 +33,4 @@ export { openSalvage } from './salvage/open-salvage.ts';
 export { requestTimeoutOf } from './service/request-timeout.ts';
 export { protocolRequestForm, protocolRequestOf } from './api/protocol-request.ts';
 export { httpProtocolCommand, protocolCommand, type AskForProtocol } from './cli/protocol-command.ts';
+export { bodyProgressBytes, timeOutStalledBodies } from './http/body-timeout.ts';

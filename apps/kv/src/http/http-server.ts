@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { refuseRequest } from '@quorate/server/internal';
+import { refuseRequest, timeOutStalledBodies } from '@quorate/server/internal';
 import { statusPageFiles } from '@quorate/server/service';
 import type { HttpRequest, HttpResponse, HttpTarget } from '@quorate/server/service';
 import type { PageLogin } from '../api/auth/page-login.ts';
@@ -41,7 +41,7 @@ export interface HttpPages {
 // connection.
 const keepAliveTimeout = 75_000;
 
-/** The time within which a whole request must arrive. */
+/** The time within which the headers of a request, and each `bodyProgressBytes` of its body, must arrive. */
 export const requestTimeoutMs = 10_000;
 
 /** Returns the gateway method in a URL path, such as `kv/put`, or undefined if the path does not belong to the gateway. */
@@ -56,12 +56,13 @@ export function gatewayName(path: string): string | undefined {
 export function createHttpServer(pages: HttpPages): Server {
   const responses = new WeakMap<Duplex, ServerResponse>();
   const server = createServer(
-    { headersTimeout: requestTimeoutMs, requestTimeout: requestTimeoutMs, keepAliveTimeout, connectionsCheckingInterval: 1000 },
+    { headersTimeout: requestTimeoutMs, requestTimeout: 0, keepAliveTimeout, connectionsCheckingInterval: 1000 },
     inOrder((request, response) => {
       responses.set(request.socket, response);
       servePages(pages, request, response, pages.filter(request, response));
     }),
   );
+  timeOutStalledBodies(server, requestTimeoutMs);
   server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
     // An answer must not interrupt a response that has begun.
     const response = responses.get(socket);

@@ -1,5 +1,6 @@
 import type { Http2Connection, RequestHead, RequestListener } from '@quorate/http2-server';
 import type { Host } from '@quorate/interface';
+import { bodyProgressBytes } from '@quorate/server/internal';
 import { streamRoutes } from '../api/routes.ts';
 import type { Connection } from '../grpc/connection.ts';
 import type { UnreadResponses } from '../grpc/unread-responses.ts';
@@ -31,10 +32,13 @@ export function serveHttp2Page(
   const request = new Http2Request(stream, seenHead, connection.socket);
   const response = new Http2Response(stream, head.method);
   const target = pages.filter(request, response);
-  const timeout = host.at(host.monotonicMs() + requestTimeoutMs, () => {
-    if (!response.writableEnded) response.writeHead(408).end();
-    response.allowEnd();
-  });
+  const startTimeout = (): { cancel(): void } =>
+    host.at(host.monotonicMs() + requestTimeoutMs, () => {
+      if (!response.writableEnded) response.writeHead(408).end();
+      response.allowEnd();
+    });
+  let timeout = startTimeout();
+  let timedBytes = 0;
   let isCountedAsStream = false;
   const countAsStream = (counts: boolean): void => {
     if (counts !== isCountedAsStream) connection.count(counts ? 1 : -1);
@@ -49,7 +53,13 @@ export function serveHttp2Page(
   servePages(pages, request, response, target);
   return {
     data(bytes, from, to) {
-      if (!response.writableEnded) request.receive(bytes.subarray(from, to));
+      if (response.writableEnded) return;
+      timedBytes += to - from;
+      if (timedBytes >= bodyProgressBytes) {
+        timeout.cancel();
+        [timeout, timedBytes] = [startTimeout(), 0];
+      }
+      request.receive(bytes.subarray(from, to));
     },
     end() {
       timeout.cancel();

@@ -112,6 +112,26 @@ describe.each(http2Servers)('over HTTP/2 with the %s server', (http2Server) => {
     await expect.poll(() => status, soon).toBe(404);
   });
 
+  test('the timeout of a large request starts anew as its body arrives', async () => {
+    const host = nodeHost();
+    const timeouts: { isCanceled: boolean }[] = [];
+    const at: typeof host.at = (atMs, run) => {
+      if (Math.abs(atMs - host.monotonicMs() - 10_000) > 1000) return host.at(atMs, run);
+      const timeout = { isCanceled: false, cancel: () => void (timeout.isCanceled = true) };
+      timeouts.push(timeout);
+      return timeout;
+    };
+    const { open } = await member({
+      http2Server,
+      host: { monotonicMs: () => host.monotonicMs(), endOfTurn: (run) => host.endOfTurn(run), at },
+    });
+    timeouts.length = 0;
+    const stream = open('POST', '/v3/kv/put');
+    stream.write(' '.repeat(40_000));
+    await expect.poll(() => timeouts.map(({ isCanceled }) => isCanceled), soon).toEqual([true, false]);
+    await once(stream.end('{}').resume(), 'response');
+  });
+
   test('a request that does not arrive in time gets 408', async () => {
     const host = nodeHost();
     const hurried: typeof host.at = (atMs, run) => host.at(atMs > host.monotonicMs() + 9000 ? 0 : atMs, run);

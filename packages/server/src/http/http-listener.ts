@@ -5,6 +5,7 @@ import type { TlsOptions } from '@quorate/transport-tcp';
 import type { Logger } from '../observability/logger.ts';
 import type { ServiceListener } from '../service/service-definition.ts';
 import { sendError } from './bodies.ts';
+import { timeOutStalledBodies } from './body-timeout.ts';
 import { httpError, type HttpError } from './http-error.ts';
 import { httpRequestFilter, type HttpRequestFilterOptions, type HttpTarget } from './http-request-filter.ts';
 import { openListenerPorts } from './listener-ports.ts';
@@ -16,7 +17,7 @@ import { processMemory } from '../service/process-memory.ts';
 export interface HttpLimits {
   /** The largest number of connections; further ones are closed at once. Default 10,000. */
   readonly maxConnections?: number | undefined;
-  /** The time within which a whole request must arrive, in milliseconds. Default 10,000. */
+  /** The time within which the headers of a request, and each 32 KiB of its body, must arrive, in milliseconds. Default 10,000. */
   readonly requestArrivesMs?: number | undefined;
   /** The total size of the responses that clients have not read yet. Beyond it, the oldest lose their connections. Default 256 MiB, or less with little memory. */
   readonly maxUnsentBytes?: number | undefined;
@@ -103,13 +104,14 @@ function limitedServer(
   const { requestArrivesMs = 10_000, maxConnections = 10_000, reject = sendError } = options;
   const server = createServer({
     headersTimeout: requestArrivesMs,
-    requestTimeout: requestArrivesMs,
+    requestTimeout: 0,
     // Longer than the idle timeout of common connection pools, so that it is usually the client that closes a connection.
     keepAliveTimeout: 75_000,
     connectionsCheckingInterval: Math.min(1000, requestArrivesMs),
     // Requests without a Host header are rejected by our own handler, so that they get the usual JSON error body.
     requireHostHeader: false,
   });
+  timeOutStalledBodies(server, requestArrivesMs);
   server.maxConnections = maxConnections;
   const { heapBytes, totalBytes } = processMemory();
   const defaultMaxBytes = Math.min(256 * 2 ** 20, heapBytes / 4, totalBytes / 8);
