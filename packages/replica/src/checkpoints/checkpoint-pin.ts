@@ -9,12 +9,24 @@ import type { StoredCheckpoint } from './stored-checkpoint.ts';
 
 const released = failure('E_NOT_READY', 'the member has stopped or installs a snapshot, which ends a backup. Try again.', 70);
 
+/** Each such time that a download has lasted lets it pause for another `keepServedMs`, because it has more to lose. */
+const earnsPauseMs = 5000;
+const maxExtraMs = 300_000;
+
+interface Download {
+  cursor: ExportCursor | undefined;
+  readonly beganMs: number;
+  untilMs: number;
+  /** How long the download is kept beyond `untilMs`, unless somebody waits for the pin. */
+  extraMs: number;
+}
+
 /** An exported checkpoint, and the peers and backups that read it. */
 export class CheckpointPin<M> {
   readonly checkpoint: StoredCheckpoint;
   private readonly member: Member<M>;
   private readonly exported: CheckpointExport;
-  private readonly downloads = new Map<MemberId, { cursor: ExportCursor | undefined; untilMs: number }>();
+  private readonly downloads = new Map<MemberId, Download>();
   private readonly backups = new Set<GuardedReader>();
 
   constructor(member: Member<M>, checkpoint: StoredCheckpoint, exported: CheckpointExport) {
@@ -23,15 +35,20 @@ export class CheckpointPin<M> {
     this.exported = exported;
   }
 
-  /** The time at which the next download is given up. */
+  /** The time at which the next download may be given up. */
   get deadlineMs(): number {
-    return Math.min(...[...this.downloads.values()].map(({ untilMs }) => untilMs));
+    const now = this.member.now();
+    return Math.min(...[...this.downloads.values()].map(({ untilMs, extraMs }) => (now < untilMs ? untilMs : untilMs + extraMs)));
+  }
+
+  get hasBackups(): boolean {
+    return this.backups.size > 0;
   }
 
   /** Forgets the peers that have stopped asking, and with `isWanted` also those that have all bytes. Returns true if nobody is left. */
   isUnused(now: number, isWanted: boolean): boolean {
-    for (const [peer, { cursor, untilMs }] of this.downloads) {
-      if (now < untilMs && !(isWanted && cursor?.isEnded === true)) continue;
+    for (const [peer, { cursor, untilMs, extraMs }] of this.downloads) {
+      if (isWanted ? now < untilMs && cursor?.isEnded !== true : now < untilMs + extraMs) continue;
       cursor?.close();
       this.downloads.delete(peer);
     }
@@ -42,7 +59,7 @@ export class CheckpointPin<M> {
   serve(peer: MemberId, request: ChunkRequest, untilMs: number): boolean {
     const { member, checkpoint } = this;
     const { meta, section } = checkpoint;
-    const download = this.downloads.get(peer) ?? { cursor: undefined, untilMs: 0 };
+    const download = this.downloads.get(peer) ?? { cursor: undefined, beganMs: member.now(), untilMs: 0, extraMs: 0 };
     // A peer that asks for a superseded checkpoint is offered this one next, so the pin is kept for that peer too.
     download.untilMs = member.now() + keepServedMs;
     if (meta !== undefined) this.downloads.set(peer, download);
@@ -65,6 +82,8 @@ export class CheckpointPin<M> {
       return true;
     }
     if (download.cursor?.isEnded === true) download.untilMs = member.now() + member.options.limits.snapshotPatienceMs;
+    const earnedMs = Math.floor((member.now() - download.beganMs) / earnsPauseMs) * keepServedMs;
+    download.extraMs = Math.min(earnedMs, download.cursor?.isEnded === true ? keepServedMs : maxExtraMs);
     request.done(chunk, meta.bytes);
     return true;
   }

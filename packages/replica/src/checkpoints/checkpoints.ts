@@ -39,7 +39,7 @@ interface Marking {
  * Takes the checkpoints of a state on disk. To the core a checkpoint is a snapshot, whose bytes are produced only if somebody asks for them.
  *
  * The journal marks a checkpoint only after the engine has synced it, so the engine is never behind the mark. While a checkpoint is pinned,
- * later ones are not marked. The core then keeps offering the pinned one and keeps the entries after it, however long a download takes.
+ * later ones are not marked. The core then keeps offering the pinned one and keeps the entries after it, as long as the disk has room.
  * Marks also wait while a peer catches up on those entries, or it would need the next checkpoint too, and so on for ever.
  */
 export class Checkpoints<M> {
@@ -262,17 +262,25 @@ export class Checkpoints<M> {
 
   private mark(): void {
     const { unmarked } = this;
-    if (unmarked === undefined || this.exports.pin !== undefined) return;
+    if (unmarked === undefined) return;
+    // A download that trickles must not fill the disk with a log that is larger than the next checkpoint.
+    if (this.exports.pin?.hasBackups === false && this.marking.guard.isTight && !this.isLogShort(unmarked))
+      this.exports.release();
+    if (this.exports.pin !== undefined) return;
     // The checkpoint that is about to be pinned must be the one that is offered.
     if (!this.exports.isOpening && this.isLogNeeded(unmarked)) return;
     this.unmarked = undefined;
     this.marking.taken(unmarked);
   }
 
-  /** Like that of a state in memory, the log may grow to twice the size of the state. */
-  private isLogNeeded({ bytes }: SnapshotMeta): boolean {
+  private isLogNeeded(next: SnapshotMeta): boolean {
     const { member, marking } = this;
     if (member.now() >= this.logNeededUntilMs || marking.guard.isTight || marking.calls.areWaiting) return false;
-    return member.options.storage.journal.grownBytes() < 2 * bytes;
+    return this.isLogShort(next);
+  }
+
+  /** Like that of a state in memory, the log may grow to twice the size of the state. */
+  private isLogShort({ bytes }: SnapshotMeta): boolean {
+    return this.member.options.storage.journal.grownBytes() < 2 * bytes;
   }
 }

@@ -6,6 +6,10 @@ import type { Member } from '../member.ts';
 import { snapshotResidue } from './snapshot-format.ts';
 import type { Snapshots } from './snapshots.ts';
 
+/** Chunks shrink if one takes longer to arrive. A lost link costs a whole chunk, and the source keeps a snapshot only while it is asked. */
+const slowChunkMs = 3000;
+const minChunkBytes = 65_536;
+
 /** The state of a snapshot download. */
 interface Pull {
   readonly meta: SnapshotMeta;
@@ -44,6 +48,10 @@ export class SnapshotPull<M> {
    * would release it while this replica waits for a slot again.
    */
   private slotKeptUntilMs = Number.POSITIVE_INFINITY;
+  /** The size to ask for, which outlasts a download because ZAB cancels one with each lost link. */
+  private chunkBytes = Number.POSITIVE_INFINITY;
+  /** For how long the chunk that was last asked for has been seen arriving. */
+  private arrivingMs = 0;
 
   constructor(member: Member<M>, links: PeerLinks, snapshots: Pick<Snapshots<M>, 'received'>) {
     this.member = member;
@@ -142,8 +150,15 @@ export class SnapshotPull<M> {
     if (link === undefined) return;
     pull.link = link;
     pull.askedAtMs = member.now();
-    const maxBytes = member.options.limits.snapshotChunkBytes;
+    const maxBytes = this.nextChunkBytes();
     links.sendRuntime(link, 'bulk', { kind: 'snapshot-read', id: pull.meta.id, offset: pull.received, maxBytes }, []);
+  }
+
+  private nextChunkBytes(): number {
+    if (this.arrivingMs > slowChunkMs) this.chunkBytes = Math.max(minChunkBytes, this.chunkBytes >>> 2);
+    this.arrivingMs = 0;
+    this.chunkBytes = Math.min(this.chunkBytes, this.member.options.limits.snapshotChunkBytes);
+    return this.chunkBytes;
   }
 
   /**
@@ -172,6 +187,7 @@ export class SnapshotPull<M> {
     const fits = bytes.length > 0 && bytes.length <= member.options.limits.snapshotChunkBytes;
     const inside = message.total === pull.meta.bytes && pull.received + bytes.length <= pull.meta.bytes;
     if (!fits || !inside || member.options.host.crc32(bytes, 0) !== message.checksum) return false;
+    if (this.arrivingMs < slowChunkMs / 3) this.chunkBytes *= 2;
     pull.received += bytes.length;
     pull.waiting = bytes;
     this.proceed(pull);
@@ -230,7 +246,10 @@ export class SnapshotPull<M> {
 
   /** Gives the source more time, because its chunk is arriving. */
   progress(link: LinkId): void {
-    if (this.pull?.link === link) this.pull.askedAtMs = this.member.now();
+    if (this.pull?.link !== link) return;
+    const now = this.member.now();
+    this.arrivingMs += now - this.pull.askedAtMs;
+    this.pull.askedAtMs = now;
   }
 
   linkUp(): void {

@@ -152,3 +152,55 @@ test('a request for a checkpoint that is not offered is denied once', () => {
   for (let turn = 0; turn < 2; turn++) exports.proceed({ index: 1, meta: undefined } as never, false);
   expect(denials).toBe(1);
 });
+
+describe.each(kinds.slice(0, 1))('interrupted downloads over %s', (_name, kind) => {
+  /** Returns a cluster in which a download has lasted for some seconds, and has then lost its links. */
+  function interrupted() {
+    const made = durableCluster(kind, { snapshotCount: 5, limits: { snapshotChunkBytes: 512 } });
+    const { cluster, write } = made;
+    const leader = cluster.start().elected();
+    const { id } = cluster.follower();
+    cluster.crash(id);
+    write(120, 'v'.repeat(50));
+    cluster.restart(id);
+    const { pull } = (cluster.node(id).replica as MemberRuntime<unknown>).parts;
+    for (const bytes of [1000, 3000]) {
+      cluster.network.blocked = () => false;
+      cluster.world.until(() => pull.doneBytes > bytes, 'a part of the download');
+      cluster.network.blocked = (a, b) => a === `m${id}` || b === `m${id}`;
+      cluster.network.cut(cluster.network.blocked, 'partition');
+      cluster.world.pass(6000);
+    }
+    const writeAtLeader = (count: number): void => {
+      for (let i = 0; i < count; i++) {
+        cluster.wait(cluster.submit(leader, `set k ${'v'.repeat(50)}`));
+        cluster.world.pass(1);
+      }
+    };
+    return { ...made, write: writeAtLeader, leader, id };
+  }
+
+  test('a long download continues after a long pause, although there are newer checkpoints', () => {
+    const { cluster, write, machine, leader, id } = interrupted();
+    write(20);
+    cluster.world.pass(30_000);
+    cluster.network.blocked = () => false;
+    expect(machine(leader.id).opened).toBeGreaterThan(0);
+    const { index } = leader.replica.status().snapshot;
+    cluster.world.until(() => machine(id).restores > 0, 'the download');
+    expect(cluster.node(id).replica.status().snapshot.index).toBe(index);
+    cluster.world.pass(36_000);
+    expect(machine(leader.id).opened).toBe(0);
+  });
+
+  test('a download loses its checkpoint before the log fills the disk', () => {
+    const { write, machine, leader } = interrupted();
+    const { snapshots, member } = (leader.replica as MemberRuntime<unknown>).parts;
+    member.options.storage.journal.grownBytes = () => 1e6;
+    write(20);
+    expect(machine(leader.id).opened).toBeGreaterThan(0);
+    Object.defineProperty(snapshots.guard, 'isTight', { get: () => true, set() {} });
+    write(1);
+    expect(machine(leader.id).opened).toBe(0);
+  });
+});

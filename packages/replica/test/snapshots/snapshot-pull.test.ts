@@ -13,13 +13,14 @@ class Scenario {
   nowMs = 0;
   there: number[] = [];
   readonly asked: number[] = [];
+  readonly sizes: number[] = [];
   readonly written: number[] = [];
   /** If set, writes are queued here instead of completing. */
   writes: (() => void)[] | undefined;
   finished = 0;
   readonly pull: SnapshotPull<object>;
 
-  constructor() {
+  constructor(snapshotChunkBytes = 2) {
     const write = (chunk: Uint8Array, done: () => void): void => {
       this.written.push(...chunk);
       if (this.writes === undefined) done();
@@ -27,7 +28,7 @@ class Scenario {
     };
     const writer = { offset: 0, write, finish: () => this.finished++, abort: () => {} };
     const storage = { snapshots: { writer: (_meta: object, _resume: boolean, done: (given: object) => void) => done(writer) } };
-    const limits = { snapshotChunkBytes: 2, snapshotPatienceMs: patienceMs };
+    const limits = { snapshotChunkBytes, snapshotPatienceMs: patienceMs };
     const member = {
       now: () => this.nowMs,
       post: (task: () => void) => task(),
@@ -42,7 +43,9 @@ class Scenario {
       peerOf: (link: number) => link - 10,
       peers: () => this.there,
       sendRuntime: (link: number, _lane: string, message: RuntimeMessage) => {
-        if (message.kind === 'snapshot-read') this.asked.push(link - 10);
+        if (message.kind !== 'snapshot-read') return;
+        this.asked.push(link - 10);
+        this.sizes.push(message.maxBytes);
       },
     };
     const snapshots = { received() {} };
@@ -75,6 +78,17 @@ describe('the pull of a snapshot', () => {
     expect(scenario.asked).toEqual([2, 3]);
     scenario.lose(3);
     expect(scenario.asked).toEqual([2, 3, 2]);
+  });
+
+  test('asks for less after a chunk that arrived slowly, also if that was lost, and for more after a quick one', () => {
+    const scenario = new Scenario(1_000_000);
+    scenario.there = [2, 3];
+    scenario.pull.receive(2, meta);
+    scenario.nowMs += 4000;
+    scenario.pull.progress(12);
+    scenario.lose(2);
+    for (const offset of [0, 1, 2]) scenario.chunk(3, offset, Uint8Array.of(1));
+    expect(scenario.sizes).toEqual([1_000_000, 250_000, 500_000, 1_000_000, 1_000_000]);
   });
 
   test('asks the member that the core names again', () => {
