@@ -9,6 +9,8 @@ import type { CallbackQueue } from './callback-queue.ts';
 // How often the lowest outstanding command may fail with `E_OUT_OF_SEQUENCE` before the client abandons the session. A correct
 // member never reports a gap before that command.
 const maxGapReports = 3;
+/** A frame ends at this size, so that on a slow link the first commands of a burst are replicated while the others still travel. */
+const runBytes = 131_072;
 
 /** Commands with consecutive numbers, to be sent in one frame. */
 export interface CommandRun {
@@ -116,9 +118,11 @@ export class CommandWindow {
     const runs: CommandRun[] = [];
     let operations: Operation[] = [];
     let first = 0;
+    let bytes = 0;
     const close = (): void => {
       if (operations.length > 0) runs.push({ first, operations });
       operations = [];
+      bytes = 0;
     };
     let position = Math.max(this.#sentBelow - this.#base, 0);
     for (; position < this.#window.length; position++) {
@@ -132,6 +136,8 @@ export class CommandWindow {
       if (operations.length === 0) first = this.#base + position;
       operation.outstanding = true;
       operations.push(operation);
+      bytes += operation.body.length;
+      if (bytes >= runBytes) close();
     }
     close();
     this.#sentBelow = this.#base + position;

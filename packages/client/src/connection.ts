@@ -1,5 +1,6 @@
 import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { Admission, Hello, LinkId, MemberId, RuntimeMessage, TransportHandlers } from '@quorate/interface';
+import { fragmentsBit, pacedClientVersion, PacedTransport } from '@quorate/interface/internal';
 import { Alarm } from './alarm.ts';
 import { EndpointList } from './endpoint-list.ts';
 import type { ResolvedClientOptions } from './options.ts';
@@ -10,6 +11,8 @@ export interface ConnectionEvents {
   up(): void;
   /** The link has closed, and unanswered messages may or may not have arrived. Called once for each `up`. */
   down(reason: string): void;
+  /** The link is slow, but requests or replies are moving. */
+  progress(): void;
   /** A message has arrived. `rest` holds the raw bytes that follow it. */
   message(message: RuntimeMessage, rest: Uint8Array): void;
   /**
@@ -20,6 +23,8 @@ export interface ConnectionEvents {
 }
 
 const wireVersion = 1;
+/** The member's `limits.clientBytes` bounds a reply. This bound protects only against a faulty member. */
+const maxFrameBytes = 2 ** 30;
 
 /**
  * Maintains one link to one of the endpoints, and fails over between them. Member ids are unknown before the hello, so the
@@ -41,6 +46,7 @@ export class Connection {
   /** The number of members that have turned the client away since one last served it. */
   #turnedAway = 0;
   #closed = false;
+  #takesFragments = false;
   /** The reason why the client refused the hello of the member that it is dialling, if it did. */
   #refusal: string | undefined;
   /**
@@ -67,7 +73,10 @@ export class Connection {
   malformed = 0;
 
   constructor(options: ResolvedClientOptions, events: ConnectionEvents) {
-    this.#options = options;
+    const { transport, host } = options;
+    // The windows of commands and reads bound the queue.
+    const pacing = { host, maxFrameBytes, queueBytes: Infinity, understands: () => this.#takesFragments };
+    this.#options = transport.delivery === 'fifo' ? { ...options, transport: new PacedTransport(transport, pacing) } : options;
     this.#events = events;
     this.#clusterId = options.clusterId;
     this.#endpoints = new EndpointList(options.endpoints, () => options.host.random());
@@ -96,6 +105,7 @@ export class Connection {
       linkUp: (peer, link) => this.#linkUp(peer, link),
       linkDown: (_peer, link, reason) => this.#linkDown(link, reason),
       frame: (link, frame) => this.#frame(link, frame),
+      progress: (link) => link === this.#link && this.#events.progress(),
       drained: () => undefined,
       trouble: (peer, text) => this.#onWarning(peer, text),
     };
@@ -241,6 +251,7 @@ export class Connection {
     this.#clusterId = hello.clusterId;
     this.takesLogins = hello.takesLogins === true;
     this.takesIds = hello.takesClientIds === true;
+    this.#takesFragments = ((hello.features?.own ?? 0) & (1 << fragmentsBit)) !== 0;
     this.#endpoints.met(this.#position, hello.member);
     return { peer: this.#position + 1, kind: 'member', incarnation: hello.incarnation };
   }
@@ -329,6 +340,6 @@ function clientHello(clusterId: string): Hello {
     incarnation: 0,
     protocol: '',
     minVersion: wireVersion,
-    maxVersion: wireVersion,
+    maxVersion: pacedClientVersion,
   };
 }

@@ -40,6 +40,8 @@ export interface ClientStatus {
  * costs only one log entry, while using an expired one leaves a command's outcome unknown.
  */
 const sessionIdleMs = 1_800_000;
+/** The way to the cluster counts as slow if bytes move for this long without a reply. */
+const slowReplyMs = 200;
 
 /**
  * The callback-based implementation behind {@link Client}. It reacts to calls, frames and timers, and batches what it sends until
@@ -66,6 +68,9 @@ export class NativeClient {
   #linksLost = 0;
   #sessionsOpened = 0;
   #sessionUsedMs = 0;
+  /** The time of the first sign of progress since the last reply. */
+  #movingSinceMs: number | undefined;
+  #slowUntilMs = -Infinity;
 
   constructor(options: ResolvedClientOptions) {
     this.#options = options;
@@ -83,6 +88,7 @@ export class NativeClient {
     this.#connection = new Connection(options, {
       up: () => this.#up(),
       down: (reason) => this.#down(reason),
+      progress: () => this.#moving(),
       message: (message, rest) => this.#message(message, rest),
       fatal: (text) => this.#giveUpAll(text),
     });
@@ -264,6 +270,14 @@ export class NativeClient {
     this.#callbacks.deliver();
   }
 
+  /** Commands and reads share the link, so each may be waiting behind the other. */
+  #moving(): void {
+    for (const progress of [this.#commandProgress, this.#queryProgress]) if (!progress.isRefused) progress.began();
+    const now = this.#now();
+    this.#movingSinceMs ??= now;
+    if (now - this.#movingSinceMs >= slowReplyMs) this.#slowUntilMs = now + this.#options.stallMs;
+  }
+
   #message(message: RuntimeMessage, rest: Uint8Array): void {
     if (message.kind === 'client-results') this.#results(message, rest);
     else if (message.kind === 'session-opened') this.#opened(message);
@@ -289,6 +303,8 @@ export class NativeClient {
   #results(message: ClientResults, rest: Uint8Array): void {
     const answers = answersOf(message, rest);
     if (answers === undefined) return this.#connection.malformedFrame();
+    // The member is waiting for a slow link to another member.
+    if (answers.length === 0) return this.#moving();
     // Ignore replies from an earlier session, in which the same numbers meant other commands.
     if (message.of === 'commands' && message.session !== this.#session && message.session !== 0) return;
     const progress = message.of === 'commands' ? this.#commandProgress : this.#queryProgress;
@@ -320,8 +336,12 @@ export class NativeClient {
   #afterResults(message: ClientResults, stopped: boolean): void {
     if (this.#closed) return;
     const { leader } = message;
+    this.#movingSinceMs = undefined;
+    // On a slow link, sending everything again costs more than the detour through a follower.
+    const isInTransfer = (): boolean => this.#pending() > 0 && this.#now() < this.#slowUntilMs;
     if (stopped && this.#mayLeave()) this.#connection.turnedAway();
-    else if (leader !== undefined && leader !== this.#connection.member && this.#mayLeave()) this.#connection.follow(leader);
+    else if (leader !== undefined && leader !== this.#connection.member && !isInTransfer() && this.#mayLeave())
+      this.#connection.follow(leader);
     if (this.#pending() > 0) this.#scheduleFlush();
   }
 

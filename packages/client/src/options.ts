@@ -38,8 +38,8 @@ export interface ClientOptions {
    */
   readonly dialTimeoutMs?: number;
   /**
-   * How long pending operations may go without any response before the client tries another endpoint, in milliseconds. Keep it
-   * above the election timeout. Default: 2000.
+   * How long pending operations may go without any response before the client tries another endpoint, in milliseconds. The time
+   * starts anew while a slow link carries requests or responses. Keep it above the election timeout. Default: 2000.
    */
   readonly stallMs?: number;
   /**

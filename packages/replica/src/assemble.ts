@@ -3,6 +3,7 @@ import { Apply } from './apply/apply.ts';
 import { DataOwner } from './apply/data-owner.ts';
 import { StateComparison } from './apply/state-comparison.ts';
 import { StateCapture } from './backup/state-capture.ts';
+import { withClientPacing } from './clients/client-pacing.ts';
 import { NativeClientServer } from './clients/native-client-server.ts';
 import { CallerCommands } from './commands/caller-commands.ts';
 import { DrainingLink } from './commands/draining-link.ts';
@@ -81,7 +82,7 @@ export interface MemberParts<M> extends Deploys<M> {
 export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const isSealing = (): boolean => eras?.sealing.isActive === true;
   const base = assembleBase(
-    withPacing(options, () => parts),
+    withPacing(withClientPacing(options), () => parts),
     () => parts,
   );
   const { member, apply, links, snapshots, throttle, proposals } = base;
@@ -94,8 +95,8 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const membership = new Membership<M>({ roster: member.roster, catchUp, isSealing, ...base });
   const { cutLink } = membership.leadership;
   const commands = new CallerCommands(proposals, tenures);
-  const clientServer =
-    options.clientTransport && new NativeClientServer<M>(options.clientTransport, { commands, ...base }, cutLink);
+  const { clientTransport } = member.options;
+  const clientServer = clientTransport && new NativeClientServer<M>(clientTransport, { commands, ...base }, cutLink);
   const [repair, draining, journalWatch] = [new DamageRepair(base), new DrainingLink(base), new JournalWatch(base)];
   const removed = new RemovedMembers<M>({ catchUp, ...base });
   const services = { removed, tenures, versions, comparison, time, catchUp, membership, clientServer, repair, draining, ...base };

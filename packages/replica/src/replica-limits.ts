@@ -52,8 +52,8 @@ export interface ReplicaLimits {
    */
   readonly clientBytes: number;
   /**
-   * The maximum size of unread responses over all native clients. Beyond it, the client with the most is disconnected. Default:
-   * 64 MiB.
+   * The maximum size of unread responses and slowly arriving requests over all native clients. Beyond it, the client with the
+   * most is disconnected. Default: 64 MiB.
    */
   readonly clientQueueBytes: number;
   /**

@@ -41,6 +41,8 @@ export class ClientLink implements AnswerConsumer {
   wantsReports = false;
   /** The total size of this client's unanswered requests. */
   bytes = 0;
+  /** The number of rounds of notices for which the client has waited since its last reply. */
+  waitedRounds = 0;
   private readonly transport: Transport;
 
   constructor(transport: Transport, link: LinkId, maxBytes: number) {

@@ -1,20 +1,23 @@
 import { at, ConsensusError, frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type {
+  Admission,
   ClientCommands,
   ClientLogin,
   ClientQueries,
   LinkId,
+  MemberId,
   RuntimeMessage,
   SessionOpen,
   Transport,
   TransportHandlers,
 } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { pacedClientVersion, PacedTransport, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import type { PollHandler } from '../replica-hooks.ts';
 import { Answers, ClientLink } from './client-answers.ts';
+import { pacedClient } from './client-pacing.ts';
 import { ClientPolls } from './client-polls.ts';
 import { ClientSessions } from './client-sessions.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
@@ -38,6 +41,12 @@ const overloaded = new ConsensusError('E_OVERLOADED', 'this member is overloaded
 const cutOff = new ConsensusError('E_NO_LEADER', 'this member reaches no leader. Ask another member.', 'not-applied');
 /** The sizes of the clients' send queues are checked each time this many bytes have been sent. */
 const queueCheckBytes = 1_048_576;
+/** An incomplete request counts as queued after this time. Bursts of many clients on fast links end sooner. */
+const slowRequestMs = 2000;
+/** The shortest time between two rounds of notices to waiting clients, and between two checks of slow requests. */
+const roundMs = 250;
+/** A follower asks for one round of patience per so many bytes that the client would have to send again. */
+const bytesPerRound = 4096;
 
 /** The maximum length of a user name, password or token. It bounds what an unauthenticated client can make the member process. */
 const maxCredentialLength = 16_384;
@@ -45,6 +54,7 @@ const maxCredentialLength = 16_384;
 /** One client with its unanswered requests. */
 interface Client {
   readonly state: ClientLink;
+  readonly isPaced: boolean;
   /** Undefined if the member has no `clientGuard`. */
   readonly guard: GuardedLink | undefined;
   readonly queries: Answers;
@@ -72,6 +82,8 @@ export class NativeClientServer<M> {
   private unflushed = false;
   /** The number of bytes sent since the send queues were last checked. */
   private uncheckedBytes = 0;
+  private nextCheckMs = 0;
+  private nextNoticeMs = 0;
 
   constructor(
     transport: Transport,
@@ -111,26 +123,51 @@ export class NativeClientServer<M> {
       self: member.options.self,
       admit: (hello) => {
         const { clientLinks } = member.options.limits;
-        if (this.clients.size < clientLinks) return this.admission.admit(hello, 'client');
+        if (this.clients.size < clientLinks) return this.admit(hello);
         return {
           refuse: `E_OVERLOADED: this member has reached its limit of ${clientLinks} native clients. Use another member.`,
         };
       },
-      linkUp: (_peer, link) => member.post(() => this.linkUp(link)),
+      linkUp: (peer, link) => member.post(() => this.linkUp(link, peer === pacedClient)),
       linkDown: (_peer, link) => member.post(() => this.linkDown(link)),
       frame: receive,
+      progress: () => member.post(() => this.checkSlowRequests()),
       drained: () => {},
       trouble: (_peer, text) => member.log('warn', `${text} (native clients)`),
     };
   }
 
-  private linkUp(link: LinkId): void {
+  private admit(bytes: Uint8Array): Admission {
+    const admission = this.admission.admit(bytes, 'client');
+    const hello = this.member.options.runtimeCodec.decode(bytes);
+    const isPaced = hello?.kind === 'hello' && hello.maxVersion >= pacedClientVersion;
+    return isPaced && 'peer' in admission ? { ...admission, peer: pacedClient } : admission;
+  }
+
+  /**
+   * Called while a slow link to a peer carries the log. Waiting clients get a reply without results, so that they do not send everything
+   * again to another member. A follower may be the only slow member, so it keeps its clients only for a limited time.
+   */
+  logAdvances(peer: MemberId | undefined): void {
+    const { member } = this;
+    if (member.now() < this.nextNoticeMs || !(member.leading || peer === member.leader)) return;
+    this.nextNoticeMs = member.now() + roundMs;
+    const empty = { session: 0, numbers: [], codes: [], lengths: [], leader: undefined };
+    for (const { state, isPaced } of this.clients.values()) {
+      if (!isPaced || state.bytes === 0 || state.waitedRounds++ === 0 || state.queuedBytes > 0) continue;
+      if (member.leading || state.waitedRounds * bytesPerRound <= state.bytes)
+        this.send(state, { kind: 'client-results', of: 'commands', ...empty }, []);
+    }
+  }
+
+  private linkUp(link: LinkId, isPaced: boolean): void {
+    this.checkSlowRequests();
     const state = new ClientLink(this.transport, link, this.member.options.limits.clientBytes);
     const queries = new Answers(state, { of: 'queries', session: 0 }, this.due);
     const { clientGuard } = this.member.options;
     const warn = (text: string): void => this.member.log('warn', text);
     const guard = clientGuard && new GuardedLink(clientGuard, { state, remote: this.transport.remoteOf?.(link) }, warn);
-    this.clients.set(link, { state, guard, queries, commands: new Map() });
+    this.clients.set(link, { state, isPaced, guard, queries, commands: new Map() });
   }
 
   private linkDown(link: LinkId): void {
@@ -284,6 +321,7 @@ export class NativeClientServer<M> {
     // A lagging member may have accepted these commands before it knew who owns their session, so check the owner again.
     if (answers.owner !== undefined && this.sessions.isForeign(answers.session, answers.owner)) answers.withhold();
     const { numbers, codes, lengths, results, session, of } = answers;
+    if (of === 'commands' || answers.link.bytes === 0) answers.link.waitedRounds = 0;
     answers.numbers = [];
     answers.codes = [];
     answers.lengths = [];
@@ -322,14 +360,24 @@ export class NativeClientServer<M> {
     this.transport.send(state.link, 'log', [head, ...raw]);
   }
 
+  private checkSlowRequests(): void {
+    if (this.member.now() < this.nextCheckMs) return;
+    this.nextCheckMs = this.member.now() + roundMs;
+    this.checkQueues();
+  }
+
   /**
-   * Limits the memory held by replies that clients have not read. While the total exceeds the limit, the client with the longest
-   * queue is disconnected.
+   * Limits the memory held by replies that clients have not read, and by requests that arrive slowly. While the total exceeds the
+   * limit, the client with the most is disconnected.
    */
   private checkQueues(): void {
     this.uncheckedBytes = 0;
     const { clientQueueBytes } = this.member.options.limits;
-    const links = [...this.clients.values()].map(({ state }) => state).toSorted((a, b) => b.queuedBytes - a.queuedBytes);
+    const paced = this.transport instanceof PacedTransport ? this.transport : undefined;
+    const beforeMs = this.member.now() - slowRequestMs;
+    const links = [...this.clients.keys()]
+      .map((link) => ({ link, queuedBytes: this.transport.queuedBytes(link) + (paced?.arrivingBytes(link, beforeMs) ?? 0) }))
+      .toSorted((a, b) => b.queuedBytes - a.queuedBytes);
     let bytes = links.reduce((sum, link) => sum + link.queuedBytes, 0);
     for (const { link, queuedBytes } of links) {
       if (bytes <= clientQueueBytes) return;
@@ -337,7 +385,7 @@ export class NativeClientServer<M> {
       this.linkDown(link);
       this.transport.closeLink(
         link,
-        `E_OVERFLOW: clients have more than ${clientQueueBytes} bytes of unread responses, and this client has the most. Read responses faster.`,
+        `E_OVERFLOW: clients have more than ${clientQueueBytes} bytes of unread responses and incomplete requests, and this client has the most. Read responses faster, or send less at a time.`,
       );
     }
   }
