@@ -1,5 +1,6 @@
 import type { LinkId, LinkProgress, MemberId, RuntimeMessage } from '@quorate/interface';
 import type { StateComparison } from '../apply/state-comparison.ts';
+import type { NativeClientServer } from '../clients/native-client-server.ts';
 import type { ForwardedBatches } from '../commands/forwarded-batches.ts';
 import type { Forwarding } from '../commands/forwarding.ts';
 import type { Proposals } from '../commands/proposals.ts';
@@ -21,7 +22,8 @@ import type { LinkListener } from './member-link.ts';
 
 interface MessageParts<M> {
   readonly member: Member<M>;
-  readonly links: Uses<Links<M>, 'sendMembers'>;
+  readonly links: Uses<Links<M>, 'sendMembers' | 'peerOf'>;
+  readonly clientServer: Uses<NativeClientServer<M>, 'logAdvances'> | undefined;
   readonly forwarding: Uses<Forwarding<M>, 'takeRefused' | 'isNew' | 'linkDown' | 'check'>;
   readonly forwarded: ForwardedBatches<M>;
   readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'refusals' | 'lost'>;
@@ -71,6 +73,7 @@ export class PeerMessages<M> implements LinkListener {
 
   progress(link: LinkId, progress: LinkProgress): void {
     if (progress === 'bulk' || progress === 'delayed') this.parts.pull.progress(link);
+    if (progress !== 'bulk') this.parts.clientServer?.logAdvances(this.parts.links.peerOf(link));
   }
 
   membersAsked(link: LinkId): void {
