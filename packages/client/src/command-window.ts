@@ -10,7 +10,7 @@ import type { CallbackQueue } from './callback-queue.ts';
 // member never reports a gap before that command.
 const maxGapReports = 3;
 /** A frame ends at this size, so that on a slow link the first commands of a burst are replicated while the others still travel. */
-const runBytes = 131_072;
+const runBytes = 65_536;
 
 /** Commands with consecutive numbers, to be sent in one frame. */
 export interface CommandRun {
