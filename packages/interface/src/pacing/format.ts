@@ -1,11 +1,11 @@
 import { getU32, putU32 } from '../network/frame.ts';
 
-// Fragments and receipts begin with 16 bytes: the type, the flags, two zero bytes, and the three fields of `Stamp` (u32, little-endian).
+// Fragments and receipts begin with 20 bytes: the type, the flags, two zero bytes, and the four fields of `Stamp` (u32, little-endian).
 // No frame of a member, node or client begins with one of these types.
 
 export const fragmentType = 4;
 export const receiptType = 5;
-export const headerBytes = 16;
+export const headerBytes = 20;
 /** Only the last fragment of a frame may be smaller. A link that cannot carry so much per timeout therefore counts as silent. */
 export const minFragmentBytes = 4096;
 
@@ -32,6 +32,8 @@ export interface Stamp {
   readonly bytes: number;
   /** All bytes that were unconfirmed when the fragment left. */
   readonly inFlight: number;
+  /** In a receipt: when the fragment arrived, by the receiver's clock. */
+  readonly arrivedMs: number;
 }
 
 export function encodeHeader(type: number, bits: number, stamp: Stamp): Uint8Array {
@@ -41,11 +43,12 @@ export function encodeHeader(type: number, bits: number, stamp: Stamp): Uint8Arr
   putU32(header, 4, stamp.sentMs);
   putU32(header, 8, stamp.bytes);
   putU32(header, 12, stamp.inFlight);
+  putU32(header, 16, stamp.arrivedMs);
   return header;
 }
 
 export function readStamp(frame: Uint8Array): Stamp {
-  return { sentMs: getU32(frame, 4), bytes: getU32(frame, 8), inFlight: getU32(frame, 12) };
+  return { sentMs: getU32(frame, 4), bytes: getU32(frame, 8), inFlight: getU32(frame, 12), arrivedMs: getU32(frame, 16) };
 }
 
 /** Returns the time between two readings of one clock, each of which may have wrapped around. */

@@ -132,7 +132,7 @@ export class PacedSender {
     const hasPaused = nowMs - this.stampedMs > pauseMs;
     if (hasPaused && this.queuedBytes === 0) this.restart();
     const asks = hasPaused || (bits & flags.asks) !== 0 || 4 * lane.unasked >= this.window.bytes;
-    const stamp = { sentMs: nowMs >>> 0, bytes: asks ? lane.unasked : 0, inFlight: this.inFlight };
+    const stamp = { sentMs: nowMs >>> 0, bytes: asks ? lane.unasked : 0, inFlight: this.inFlight, arrivedMs: 0 };
     this.stampedMs = nowMs;
     lane.unstamped = 0;
     lane.unasked -= stamp.bytes;

@@ -181,7 +181,7 @@ export class PacedTransport implements Transport {
     if (lane.bytes + bytes > maxFrameBytes)
       return this.fail(link, `E_FRAME_SIZE: a frame has more than ${maxFrameBytes} bytes. Give both ends the same limits`);
     const nowMs = host.monotonicMs();
-    const stamp = readStamp(fragment);
+    const stamp = { ...readStamp(fragment), arrivedMs: nowMs >>> 0 };
     const isDelayed = lane.isDelayed(stamp.sentMs, nowMs) && this.report(link, 'delayed', nowMs);
     if (isDelayed || (bits & flags.asks) !== 0) {
       this.inner.send(link.id, 'control', [encodeHeader(receiptType, isDelayed ? bits | flags.delayed : bits, stamp)]);

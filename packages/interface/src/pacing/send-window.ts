@@ -6,7 +6,7 @@ const minBytes = 4 * minFragmentBytes;
 const initialBytes = 262_144;
 const maxBytes = 64 * 1_048_576;
 const maxFragmentBytes = 32_768;
-/** Receipts that arrive within this time of the first form a burst. */
+/** Fragments that arrive within this time of the first form a burst. */
 const burstMs = 10;
 /** A burst counts without one receipt, which is a quarter of the window. This factor therefore doubles the window. */
 const burstFactor = 8 / 3;
@@ -16,7 +16,10 @@ export class SendWindow {
   bytes: number = initialBytes;
   fragmentBytes: number = initialBytes / 16;
   private roundTripMs = Number.POSITIVE_INFINITY;
-  private burstEndMs = Number.NEGATIVE_INFINITY;
+  /** The one-way delay of the empty link, plus the offset between the two clocks. */
+  private baseMs: number | undefined;
+  private correctedMs = 0;
+  private burstBeganMs = 0;
   private burstBytes = 0;
 
   /** Forgets a high rate, which the link need not have after a pause. */
@@ -25,21 +28,38 @@ export class SendWindow {
   }
 
   /** Takes a receipt. `isFull` says whether frames are waiting for the window. */
-  measure({ sentMs, bytes, inFlight }: Stamp, nowMs: number, isFull: boolean): void {
+  measure(stamp: Stamp, nowMs: number, isFull: boolean): void {
+    const { sentMs, arrivedMs, bytes, inFlight } = stamp;
     const tookMs = Math.max(1, elapsedMs(sentMs, nowMs));
-    // The smallest window builds no queue, so a delay that remains belongs to a route that has become longer.
-    if (tookMs < this.roundTripMs || (this.bytes === minBytes && inFlight <= 2 * minBytes)) this.roundTripMs = tookMs;
-    if (nowMs > this.burstEndMs) {
-      this.burstEndMs = nowMs + burstMs;
+    const queuedMs = this.queuedMs(stamp, tookMs, nowMs);
+    if (Math.abs(elapsedMs(this.burstBeganMs, arrivedMs)) > burstMs) {
+      this.burstBeganMs = arrivedMs;
       this.burstBytes = 0;
     }
     this.burstBytes += bytes;
     // Light traffic does not show what the link could carry.
     if (!isFull && 2 * inFlight < this.bytes) return;
-    const factor = Math.min(2, (this.roundTripMs + queueMs) / tookMs);
+    const factor = Math.min(2, (tookMs - queuedMs + queueMs) / tookMs);
     const fitting = factor < 1 ? factor * inFlight : Math.max(this.bytes, factor * inFlight);
-    // A narrow link spreads its receipts. A busy process answers late but all at once, and a small window would only slow that process more.
+    // A narrow link spreads its fragments. A busy process reads late but all at once, and a small window would only slow that process more.
     this.resize(Math.max(fitting, burstFactor * (this.burstBytes - bytes)));
+  }
+
+  /** Returns how long a fragment has waited on its way. The round trip would also count the queue of the opposite direction. */
+  private queuedMs({ sentMs, arrivedMs, inFlight }: Stamp, tookMs: number, nowMs: number): number {
+    const oneWayMs = elapsedMs(sentMs, arrivedMs);
+    // The smallest window builds no queue, so a delay that remains belongs to a route that has become longer.
+    const isEmpty = inFlight === 0 || (this.bytes === minBytes && inFlight <= 2 * minBytes);
+    let queuedMs = isEmpty ? 0 : Math.max(0, elapsedMs(this.baseMs ?? oneWayMs, oneWayMs));
+    this.roundTripMs = isEmpty ? tookMs : Math.min(this.roundTripMs, tookMs);
+    // The clocks drift apart by less than a millisecond per second, so the estimate follows the round trip at that pace.
+    if (nowMs - this.correctedMs >= 1000) {
+      queuedMs += Math.sign(tookMs - this.roundTripMs - queuedMs);
+      this.correctedMs = nowMs;
+    }
+    queuedMs = Math.min(queuedMs, tookMs);
+    this.baseMs = oneWayMs - queuedMs;
+    return queuedMs;
   }
 
   private resize(bytes: number): void {

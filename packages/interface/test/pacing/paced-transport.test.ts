@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeHeader, flags, fragmentType, receiptType } from '../../src/pacing/format.ts';
+import { SendWindow } from '../../src/pacing/send-window.ts';
 import { pacedPair } from './paced-pair.ts';
 
 const megabyte = 1_000_000;
@@ -54,8 +55,13 @@ describe('frames', () => {
   });
 
   test('have a header of a fixed layout', () => {
-    const header = encodeHeader(fragmentType, flags.bulk | flags.last | flags.asks, { sentMs: 258, bytes: 3, inFlight: 4 });
-    expect(Buffer.from(header).toString('hex')).toBe('04070000020100000300000004000000');
+    const header = encodeHeader(fragmentType, flags.bulk | flags.last | flags.asks, {
+      sentMs: 258,
+      bytes: 3,
+      inFlight: 4,
+      arrivedMs: 5,
+    });
+    expect(Buffer.from(header).toString('hex')).toBe('0407000002010000030000000400000005000000');
   });
 });
 
@@ -79,6 +85,33 @@ describe('the window', () => {
     expect([...near.progress, ...far.progress].filter(({ kind, atMs }) => kind === 'delayed' && atMs > 12_000)).toEqual([]);
     run(2000);
     expect(near.transport.saturatedAt(1)).toBeUndefined();
+  });
+
+  test.each([125, 1250])('keeps the queue short if both ends send %i bytes per ms', (bytesPerMs) => {
+    const { path, near, far, run, now } = pacedPair();
+    Object.assign(path, { bytesPerMs, delayMs: 40 });
+    near.send('log', bytes(20_000 * bytesPerMs));
+    run(500);
+    far.send('log', bytes(20_000 * bytesPerMs));
+    run(13_500);
+    near.send('control', bytes(1));
+    run();
+    expect(far.frames[0]?.atMs).toBeLessThan(14_700);
+    expect(now()).toBeLessThan(1.5 * 20_000);
+  });
+
+  test.each([0.9995, 1.0005])('keeps its size for an hour if the clock of the peer runs at %f', (speed) => {
+    const window = new SendWindow();
+    const sizes = Array.from({ length: 36_000 }, (_, i) => {
+      // The link carries 10,000 bytes per ms, and has a round trip of 200 ms.
+      const [sentMs, inFlight] = [100 * i, window.bytes];
+      const queuedMs = Math.max(0, inFlight / 10_000 - 200);
+      const arrivedMs = (2 ** 31 + (sentMs + 100 + queuedMs) * speed) >>> 0;
+      window.measure({ sentMs, arrivedMs, inFlight, bytes: inFlight / 4 }, sentMs + 200 + queuedMs, true);
+      return window.bytes;
+    }).slice(100);
+    expect(Math.min(...sizes)).toBeGreaterThan(3_000_000);
+    expect(Math.max(...sizes)).toBeLessThan(4_000_000);
   });
 
   test('gives the bulk lane a third of a contended link', () => {
@@ -129,10 +162,10 @@ describe('the window', () => {
 
 describe('a link is closed', () => {
   const frameOf = (type: number, bits: number, length: number, confirmed = 0) =>
-    Buffer.concat([encodeHeader(type, bits, { sentMs: 0, bytes: confirmed, inFlight: 0 }), new Uint8Array(length)]);
+    Buffer.concat([encodeHeader(type, bits, { sentMs: 0, bytes: confirmed, inFlight: 0, arrivedMs: 0 }), new Uint8Array(length)]);
 
   test.each([
-    ['a short header', [bytes(15, fragmentType)], 'E_DECODE'],
+    ['a short header', [bytes(19, fragmentType)], 'E_DECODE'],
     ['a tiny fragment', [frameOf(fragmentType, 0, 4095)], 'E_DECODE'],
     ['an end without a beginning', [frameOf(fragmentType, flags.last, 1)], 'E_DECODE'],
     ['a receipt for bytes that were not sent', [frameOf(receiptType, 0, 0, 1)], 'E_DECODE'],
