@@ -46,6 +46,16 @@ export class PacedSender {
     this.host = host;
   }
 
+  /** The bytes that could leave at once. Negative if frames wait, or the window has shrunk. */
+  get roomBytes(): number {
+    return this.window.bytes - this.inFlight - this.queuedBytes;
+  }
+
+  /** The largest frame that is not cut. */
+  get fragmentBytes(): number {
+    return this.window.fragmentBytes;
+  }
+
   /** Returns false if the transport has said that the link is closed. */
   send(name: 'log' | 'bulk', chunks: readonly Uint8Array[]): boolean {
     const lane = name === 'log' ? this.log : this.bulk;

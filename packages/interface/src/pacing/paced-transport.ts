@@ -25,6 +25,8 @@ export interface PacingOptions {
   readonly queueBytes: number;
   /** Says whether the other end of a new link understands fragments. Otherwise frames to that end pass unchanged. */
   understands(peer: MemberId, kind: LinkKind): boolean;
+  /** Called before each fragment or receipt is handled. A receipt may make room in the window. */
+  heard?(link: LinkId): void;
   /** Called at most once a minute for a link that carries less than is sent. */
   saturated?(peer: MemberId, bytesPerSecond: number): void;
 }
@@ -116,6 +118,11 @@ export class PacedTransport implements Transport {
     return this.inner.queuedBytes(link) + (this.links.get(link)?.sender?.queuedBytes ?? 0);
   }
 
+  /** Returns a live view of a paced link's window, for an owner that has queues of its own. */
+  windowOf(link: LinkId): Readonly<Pick<PacedSender, 'roomBytes' | 'fragmentBytes' | 'queuedBytes'>> | undefined {
+    return this.links.get(link)?.sender;
+  }
+
   /** Returns the bytes per second of a link that carries less than is sent, and otherwise undefined. */
   saturatedAt(link: LinkId): number | undefined {
     return this.links.get(link)?.saturation.bytesPerSecond(this.options.host.monotonicMs());
@@ -164,8 +171,9 @@ export class PacedTransport implements Transport {
     const link = this.links.get(id);
     if (link?.isBroken === true) return;
     const type = frame[0];
-    if (link === undefined || (type !== fragmentType && type !== receiptType)) this.handlers.frame(id, frame);
-    else if (frame.length < headerBytes) this.fail(link, malformed);
+    if (link === undefined || (type !== fragmentType && type !== receiptType)) return this.handlers.frame(id, frame);
+    this.options.heard?.(id);
+    if (frame.length < headerBytes) this.fail(link, malformed);
     else if (type === fragmentType) this.takeFragment(link, frame);
     else this.takeReceipt(link, frame);
   }

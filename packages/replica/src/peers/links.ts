@@ -119,7 +119,10 @@ export class Links<M> {
         member.post(() => (kind === 'client' ? this.listener().membersAsked(link) : this.linkUp(peer, link))),
       linkDown: (_peer, link, reason) => member.post(() => this.linkDown(link, reason)),
       frame: receive,
-      progress: (link, progress) => member.post(() => this.progress(link, progress)),
+      progress: (link, progress) => {
+        // A quiescent core has no timeouts, and a node may have thousands of them behind one slow link.
+        if (!this.watch.isQuiescent || progress === 'bulk') member.post(() => this.progress(link, progress));
+      },
       drained: () => {},
       trouble: (peer, text) => this.onWarning(peer, text),
     };
