@@ -39,7 +39,11 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
    * Returns the memory that this node's replicas use together with its limit, the repairs and unfinished changes of nodes, the features
    * that nodes hold back, and its certificates. `memory` and `certificates` are absent unless `@quorate/server` runs the node.
    */
-  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'certificates'> & DivergenceStatus;
+  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'certificates'> &
+    DivergenceStatus & {
+      /** Present while links carry less than this node sends: the name of each other node, and the rate that its link does carry. */
+      readonly saturatedLinks?: readonly { readonly node: string; readonly bytesPerSecond: number }[];
+    };
   /**
    * Makes the other replicas of a group take the state of this node's replica, as `Member.imposeState` does. Also rejects with `E_NO_GROUP`,
    * and with `E_NOT_MEMBER` if this node has no replica of the group.
@@ -93,6 +97,7 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     status() {
       const { repairs, pendingChanges, pendingFeatures, certificates } = context.directoryReplica.status();
       const memory = context.memory?.budget.status();
+      const saturatedLinks = context.network.saturatedLinks();
       return {
         ...(memory && { memory }),
         ...divergenceStatus(context),
@@ -100,6 +105,7 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
         ...(pendingChanges && { pendingChanges }),
         ...(pendingFeatures && { pendingFeatures }),
         ...(certificates && { certificates }),
+        ...(saturatedLinks.length > 0 && { saturatedLinks }),
       };
     },
     close: (options?: unknown) => (closing ??= close(closeTimeoutMs(options))),

@@ -2,6 +2,7 @@ import { ConsensusError, consensusErrorCodes, decodeText, encodeText } from '@qu
 import type { ConsensusErrorCode, Host, Lane } from '@quorate/interface';
 import { splitCode } from '@quorate/interface/internal';
 import type { NodeId } from '../identifiers.ts';
+import { channels, describeSaturation } from '../network/node-network.ts';
 import type { Channel, NodeNetwork } from '../network/node-network.ts';
 
 // A message is its kind (u8), the id of the request (u32, little-endian) and a body.
@@ -9,6 +10,8 @@ import type { Channel, NodeNetwork } from '../network/node-network.ts';
 const kinds = { request: 1, response: 2, error: 3 } as const;
 const headerBytes = 5;
 const maxResponseBytes = 16 * 1024 * 1024;
+/** A larger response to a node's request, such as a chunk of a backup, takes the bulk lane. Requests with short deadlines then pass it. */
+const bulkBytes = 16 * 1024;
 /** Deadlines are checked at most this often, so that a stream of requests needs no timer for each. */
 const sweepMs = 20;
 
@@ -65,7 +68,11 @@ export class Exchange {
       this.arm(deadlineMs);
     } else if (this.network.isUp(node))
       done(
-        new ConsensusError('E_OVERLOADED', 'too much is queued for the serving node. Try again later.', 'not-applied'),
+        new ConsensusError(
+          'E_OVERLOADED',
+          `too much is queued for the serving node. Try again later.${describeSaturation(this.network)}`,
+          'not-applied',
+        ),
         undefined,
       );
     else done(new ConsensusError('E_UNAVAILABLE', 'the serving node is down, or cannot be reached.', 'not-applied'), undefined);
@@ -78,8 +85,8 @@ export class Exchange {
     this.failAll(() => true, 'E_STOPPED', 'this node stopped');
   }
 
-  private send(node: NodeId, kind: number, id: number, body: readonly Uint8Array[]): boolean {
-    return this.network.send(node, this.channel, this.lane, [Uint8Array.of(kind, id, id >>> 8, id >>> 16, id >>> 24), ...body]);
+  private send(node: NodeId, kind: number, id: number, body: readonly Uint8Array[], lane = this.lane): boolean {
+    return this.network.send(node, this.channel, lane, [Uint8Array.of(kind, id, id >>> 8, id >>> 16, id >>> 24), ...body]);
   }
 
   private receive(from: NodeId, bytes: Uint8Array): boolean {
@@ -115,8 +122,13 @@ export class Exchange {
       const text = `the response has ${bytes} bytes, but at most ${maxResponseBytes} can be sent to another node. Request less, or call a node that has a replica.`;
       return new ConsensusError('E_TOO_LARGE', text, 'unknown');
     }
-    if (this.send(node, kinds.response, id, chunks)) return undefined;
-    return new ConsensusError('E_OVERLOADED', 'the serving node had no room to send the response.', 'unknown');
+    const lane = this.channel === channels.requests && bytes > bulkBytes ? 'bulk' : this.lane;
+    if (this.send(node, kinds.response, id, chunks, lane)) return undefined;
+    return new ConsensusError(
+      'E_OVERLOADED',
+      `the serving node had no room to send the response.${describeSaturation(this.network)}`,
+      'unknown',
+    );
   }
 
   private arm(deadlineMs: number): void {
@@ -136,11 +148,8 @@ export class Exchange {
   private failAll(matches: (pending: Pending) => boolean, code: ConsensusErrorCode, why: string): void {
     const failed = [...this.pending].filter(([, pending]) => matches(pending));
     for (const [id] of failed) this.pending.delete(id);
-    for (const [, { done }] of failed)
-      done(
-        new ConsensusError(code, `${why} before the response arrived. The call may have taken effect, or still may.`, 'unknown'),
-        undefined,
-      );
+    const text = `${why} before the response arrived. The call may have taken effect, or still may.${describeSaturation(this.network)}`;
+    for (const [, { done }] of failed) done(new ConsensusError(code, text, 'unknown'), undefined);
   }
 }
 

@@ -5,7 +5,7 @@ import type { Done, ExecuteOptions } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import { CallQuotas } from '../limits/call-quotas.ts';
-import { channels } from '../network/node-network.ts';
+import { channels, describeSaturation } from '../network/node-network.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 import { decodeResult, encodeCall } from './call-format.ts';
@@ -236,7 +236,7 @@ export class Router {
     const obstacle = id === undefined ? undefined : this.context.directoryReplica.hooks?.commandIdObstacle?.(node);
     if (obstacle !== undefined) return this.end(call, refused('E_VERSION', obstacle));
     const free = this.quotas.add(call) ? this.quotas.reserve(call, node) : undefined;
-    if (free === undefined) return this.end(call, overloaded());
+    if (free === undefined) return this.end(call, overloaded(describeSaturation(network)));
     const { operation, bytes, deadlineMs } = call;
     const request = encodeCall({ operation, group: group.id, timeoutMs: deadlineMs - host.monotonicMs(), bytes, id });
     const lateMs = deadlineMs + scaledWaitMs(responseMs, this.context.electionTimeoutMs);
@@ -319,8 +319,11 @@ function refused(code: ConsensusErrorCode, text: string): ConsensusError {
   return new ConsensusError(code, text, 'not-applied');
 }
 
-function overloaded(): ConsensusError {
-  return refused('E_OVERLOADED', "this group's calls in flight have used up its share of this node's limits. Try again later.");
+function overloaded(cause = ''): ConsensusError {
+  return refused(
+    'E_OVERLOADED',
+    `this group's calls in flight have used up its share of this node's limits. Try again later.${cause}`,
+  );
 }
 
 function stalled(): ConsensusError {

@@ -1,6 +1,8 @@
+import { runtimeCodec } from '@quorate/codec-protobuf';
 import type {
   Lane,
   LinkId,
+  LinkProgress,
   LinkRemote,
   MemberId,
   Transport,
@@ -9,6 +11,7 @@ import type {
   TransportHandlers,
   TransportPeer,
 } from '@quorate/interface';
+import { announces } from '@quorate/replica/internal';
 import type { NodeId } from '../identifiers.ts';
 import { VirtualTransport } from './virtual-transport.ts';
 import type { TransportHub } from './virtual-transport.ts';
@@ -20,6 +23,7 @@ export interface ConnectionListener {
   disconnected(link: LinkId, reason: string): void;
   unreachable(node: NodeId): void;
   packet(link: LinkId, packet: Uint8Array): void;
+  progress(link: LinkId, progress: LinkProgress): void;
   /** Called before the real transport is closed. */
   closing(): void;
 }
@@ -57,7 +61,11 @@ export class DirectoryTransport implements Transport {
       self: handlers.self,
       admit: (hello, credentials) => {
         const verdict = handlers.admit(hello, credentials);
-        if ('kind' in verdict && verdict.kind === 'member') hub.node(verdict.peer).helloIncarnation = verdict.incarnation;
+        if ('refuse' in verdict || verdict.kind !== 'member') return verdict;
+        const node = hub.node(verdict.peer);
+        const message = runtimeCodec.decode(hello);
+        node.helloIncarnation = verdict.incarnation;
+        node.understandsFragments = message?.kind === 'hello' && announces(message, 'fragments');
         return verdict;
       },
       linkUp: (peer, link, kind) => {
@@ -80,6 +88,7 @@ export class DirectoryTransport implements Transport {
         if (id === undefined) listener.packet(link, frame);
         else handlers.frame(id, frame);
       },
+      progress: (link, progress) => listener.progress(link, progress),
       drained: (link) => {
         const id = clientLinks.get(link);
         if (id !== undefined) handlers.drained(id);
@@ -113,8 +122,8 @@ export class DirectoryTransport implements Transport {
     return real === undefined ? this.members.queuedBytes(id) : this.hub.transport.queuedBytes(real);
   }
 
-  saturatedAt(): undefined {
-    return undefined;
+  saturatedAt(id: LinkId): number | undefined {
+    return this.members.saturatedAt(id);
   }
 
   closeLink(id: LinkId, reason: string): void {
@@ -125,7 +134,7 @@ export class DirectoryTransport implements Transport {
 
   remoteOf(id: LinkId): LinkRemote | undefined {
     const real = this.realLinks.get(id) ?? this.hub.links.get(id)?.connection.link;
-    return real === undefined ? undefined : this.hub.transport.remoteOf?.(real);
+    return real === undefined ? undefined : this.hub.transport.remoteOf(real);
   }
 
   close(done: () => void): void {

@@ -1,4 +1,5 @@
-import type { Host, Lane, LinkId, MemberId, SharedStorage, Transport } from '@quorate/interface';
+import type { Host, Lane, LinkId, LinkProgress, MemberId, SharedStorage, Transport } from '@quorate/interface';
+import { PacedTransport, saturationText } from '@quorate/interface/internal';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import type { NodeId } from '../identifiers.ts';
 import { DirectoryTransport } from './directory-transport.ts';
@@ -10,6 +11,7 @@ import { NodeDetector } from './node-detector.ts';
 import type { Channel, NetworkedReplica, NodeNetwork } from './node-network.ts';
 import { PeerSchedule } from './peer-schedule.ts';
 import { RemoteNode } from './remote-node.ts';
+import { packetBytes } from './send-queues.ts';
 import type { VirtualLink } from './virtual-link.ts';
 import { refuse, VirtualTransport } from './virtual-transport.ts';
 import type { TransportHub } from './virtual-transport.ts';
@@ -36,13 +38,13 @@ export function createNodeNetwork(options: NodeNetworkOptions): NodeNetwork {
   return new Multiplexer(options);
 }
 
-/** How soon a connection without room is tried again. A transport reports that it has drained only if its queue was half full. */
+/** How soon a full real transport is tried again. A transport reports that it has drained only if its queue was half full. */
 const retryMs = 1;
 const superseded = 'superseded by a newer link';
 
 class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, ConnectionListener {
   readonly host: Host;
-  readonly transport: Transport;
+  readonly transport: PacedTransport;
   readonly peerQueueBytes: number;
   readonly schedule: PeerSchedule;
   readonly replicas = new Map<MemberId, VirtualTransport>();
@@ -70,7 +72,14 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
     this.options = options;
     this.host = host;
     this.startedMs = host.monotonicMs();
-    this.transport = options.transport;
+    this.transport = new PacedTransport(options.transport, {
+      host,
+      maxFrameBytes: 2 * packetBytes,
+      queueBytes: 16 * packetBytes,
+      understands: (node, kind) => kind === 'member' && this.node(node).understandsFragments,
+      heard: (link) => this.heard(link),
+      saturated: (node, bytesPerSecond) => this.warnOfSaturation(this.node(node), bytesPerSecond),
+    });
     this.peerQueueBytes = options.peerQueueBytes ?? 64 * 1_048_576;
     this.schedule = new PeerSchedule(host);
     this.directoryTransport = new DirectoryTransport(this, this);
@@ -116,6 +125,13 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
   watch(listener: (node: NodeId, isUp: boolean) => void): () => void {
     this.watchers.add(listener);
     return () => this.watchers.delete(listener);
+  }
+
+  saturatedLinks(): ReturnType<NodeNetwork['saturatedLinks']> {
+    return [...this.connections.values()].flatMap(({ node, link }) => {
+      const bytesPerSecond = this.transport.saturatedAt(link);
+      return bytesPerSecond === undefined ? [] : { node: this.node(node).name, bytesPerSecond };
+    });
   }
 
   flush(): void {
@@ -223,13 +239,23 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
     connection.heardMs = this.host.monotonicMs();
     connection.hasFailedDial = false;
     const problem = connection.receive(packet);
-    if (problem !== undefined) this.end(connection, problem);
+    if (problem === undefined) connection.reportPieces(connection.heardMs);
+    else this.end(connection, problem);
+  }
+
+  progress(link: LinkId, progress: LinkProgress): void {
+    this.connections.get(link)?.progress(progress);
   }
 
   closing(): void {
     this.isClosed = true;
     this.flush();
-    for (const connection of this.connections.values()) connection.isOver = true;
+    for (const connection of this.connections.values()) {
+      // The last frames cannot wait for a receipt.
+      connection.window = undefined;
+      connection.flush();
+      connection.isOver = true;
+    }
     this.loopback?.stop();
     this.retry?.cancel();
     this.detector.stop();
@@ -248,6 +274,23 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
     this.ready(connection);
   }
 
+  private heard(link: LinkId): void {
+    const connection = this.connections.get(link);
+    if (connection === undefined || connection.isOver) return;
+    connection.heardMs = this.host.monotonicMs();
+    if (connection.queues.bytes > 0) this.queued(connection);
+  }
+
+  private warnOfSaturation(node: RemoteNode, bytesPerSecond: number): void {
+    node.name = this.nameOf(node.id);
+    const link = saturationText(node.name, bytesPerSecond);
+    this.options.log('warn', `E_OVERLOADED: the ${link}, so messages wait. If this lasts, write less or add bandwidth.`);
+  }
+
+  private nameOf(node: NodeId): string {
+    return this.directory?.status().config.members.find(({ id }) => id === node)?.name ?? node.toString(16);
+  }
+
   private silent(id: NodeId, silenceMs: number): void {
     const { connection } = this.node(id);
     const reason = `E_IDLE: no data from the node for ${Math.round(silenceMs)} ms. It is stalled, or the network drops packets; the connection is closed and will reconnect.`;
@@ -256,8 +299,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
   }
 
   private end(connection: NodeConnection, reason: string): void {
-    const name = this.directory?.status().config.members.find(({ id }) => id === connection.node)?.name;
-    this.options.log('warn', `${reason} [${name ?? connection.node.toString(16)}]`);
+    this.options.log('warn', `${reason} [${this.nameOf(connection.node)}]`);
     connection.close(reason);
     this.disconnected(connection.link, reason);
   }

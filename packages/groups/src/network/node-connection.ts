@@ -1,13 +1,18 @@
-import type { Lane, LinkId, Transport } from '@quorate/interface';
+import type { Lane, LinkId, LinkProgress, Transport } from '@quorate/interface';
+import type { PacedTransport } from '@quorate/interface/internal';
 import type { NodeId } from '../identifiers.ts';
 import { packetBytes, SendQueues, unsentBytes } from './send-queues.ts';
 import type { Stream } from './send-queues.ts';
-import { firstLinkNumber, joinChunks, malformed, readPacket, recordKinds } from './wire-format.ts';
+import { firstLinkNumber, headerBytes, joinChunks, malformed, readPacket, recordBytes, recordKinds } from './wire-format.ts';
 import type { PacketSink } from './wire-format.ts';
 
 /** How much may wait in the real transport. The rest waits here, where the streams take turns. */
 const windowBytes = 4 * packetBytes;
 const lastLinkNumber = 2 ** 32 - 1;
+/** No node sends smaller pieces, whose number would otherwise have no useful bound. */
+const minPieceBytes = 2048;
+/** Replicas learn at most this often that their frames are arriving. */
+const reportEveryMs = 50;
 
 /** A virtual link, as its connection sees it. */
 export interface CarriedLink extends Stream {
@@ -19,10 +24,12 @@ export interface CarriedLink extends Stream {
   end(reason: string, tell: number | undefined, isOrderly?: boolean): void;
   /** Called when the link's queue is no longer above half of the limit. */
   drained(): void;
+  progress(progress: LinkProgress): void;
 }
 
 /** What carries a connection's packets. */
-export type PacketTransport = Pick<Transport, 'send' | 'flush' | 'queuedBytes' | 'closeLink'>;
+export type PacketTransport = Pick<Transport, 'send' | 'flush' | 'queuedBytes' | 'closeLink'> &
+  Partial<Pick<PacedTransport, 'windowOf'>>;
 
 /** What a connection needs from the multiplexer. The methods that return a boolean return false for malformed input. */
 export interface ConnectionOwner {
@@ -53,10 +60,12 @@ export class NodeConnection implements PacketSink {
   hasFailedDial = false;
   /** True if a packet was sent since the failure detector last looked. */
   hasSent = false;
-  /** When the last packet arrived, if one did since the failure detector last looked. */
+  /** When the last packet, fragment or receipt arrived, if one did since the failure detector last looked. */
   heardMs: number | undefined;
   /** The number of beat intervals since the directory's link ended. Undefined while it is up, and before it first is. */
   beatsWithoutDirectory: number | undefined;
+  /** Undefined if the link is not paced. */
+  window: ReturnType<PacedTransport['windowOf']>;
   private readonly owner: ConnectionOwner;
   private readonly transport: PacketTransport;
   private readonly channels = new Map<number, Stream>();
@@ -64,6 +73,8 @@ export class NodeConnection implements PacketSink {
   /** The pieces of incomplete frames, by stream and lane. */
   private readonly pieces = new Map<number, Uint8Array[]>();
   private pieceBytes = 0;
+  private hasNewPiece = false;
+  private reportedMs = Number.NEGATIVE_INFINITY;
   private lastNumber: number;
   private largestFrameBytes = 0;
 
@@ -76,6 +87,7 @@ export class NodeConnection implements PacketSink {
     this.transport = transport;
     this.node = ends.node;
     this.link = ends.link;
+    this.window = transport.windowOf?.(ends.link);
     // One end gives its links even numbers, and the other one odd numbers.
     this.lastNumber = firstLinkNumber - (ends.hasEvenNumbers ? 2 : 1);
     this.queues = new SendQueues({
@@ -167,18 +179,26 @@ export class NodeConnection implements PacketSink {
     for (let lane = 0; lane < 3 && this.pieces.size > 0; lane++) this.takePieces(3 * link.number + lane);
   }
 
-  /** Writes as much as the real transport has room for. Returns true if nothing is left. */
+  /** True if a packet waits for the window. More would only stand in the way of heartbeats and of other groups. */
+  private get awaitsReceipt(): boolean {
+    return this.window !== undefined && this.window.queuedBytes > 0;
+  }
+
+  /** Writes as much as the real transport has room for. Returns false if more must be written without waiting for a receipt. */
   flush(): boolean {
-    const { transport } = this;
+    const { transport, window } = this;
     const { peerQueueBytes } = this.owner;
-    while (this.queues.bytes > 0 && !this.isOver) {
+    while (this.queues.bytes > 0 && !this.isOver && !this.awaitsReceipt) {
       const room = windowBytes - transport.queuedBytes(this.link);
       if (room <= 0) break;
-      this.queues.send(room);
+      // A packet that fits into a fragment is not copied once more by the receiver.
+      if (window !== undefined) this.queues.pieceBytes = Math.min(packetBytes, window.fragmentBytes - headerBytes - recordBytes);
+      // The first bytes after a pause shrink a large window, so its room is taken in parts.
+      this.queues.send(window === undefined ? room : Math.min(room, packetBytes, Math.max(1, window.roomBytes)));
       transport.flush();
     }
     for (const link of this.aboveHalf) if (2 * link.queuedBytes <= peerQueueBytes && this.aboveHalf.delete(link)) link.drained();
-    return this.queues.bytes === 0 || this.isOver;
+    return this.queues.bytes === 0 || this.isOver || this.awaitsReceipt;
   }
 
   /** Sends an empty packet, unless others are waiting to be sent. */
@@ -191,6 +211,26 @@ export class NodeConnection implements PacketSink {
   /** Handles a packet. Returns the reason to end the connection, if there is one. */
   receive(packet: Uint8Array): string | undefined {
     return readPacket(packet, this);
+  }
+
+  /** Passes the progress of the real link on to the links that it concerns. */
+  progress(progress: LinkProgress): void {
+    if (progress === 'sending') for (const { number } of this.queues.waitingInLog) this.links.get(number)?.progress(progress);
+    else if (progress === 'delayed')
+      for (const link of this.links.values()) {
+        link.progress(progress);
+        // The frames of any link may be among those that wait on the way.
+        link.progress('sending');
+      }
+  }
+
+  /** Reports progress to the links with incomplete frames. Streams take turns, so a piece of one brings all of them closer. */
+  reportPieces(nowMs: number): void {
+    if (!this.hasNewPiece || nowMs - this.reportedMs < reportEveryMs) return;
+    this.hasNewPiece = false;
+    this.reportedMs = nowMs;
+    for (const key of this.pieces.keys())
+      if (key % 3 !== 0) this.links.get(Math.floor(key / 3))?.progress(key % 3 === 1 ? 'log' : 'bulk');
   }
 
   mark(sequence: number): string | undefined {
@@ -221,7 +261,8 @@ export class NodeConnection implements PacketSink {
     if (kind >= recordKinds.piece) {
       // The sender counts a frame as queued until its last piece has left, so its own limit keeps it below this one.
       this.pieceBytes += payload.length;
-      if (payload.length !== packetBytes || this.pieceBytes > maxPieceBytes + this.owner.peerQueueBytes) return malformed;
+      this.hasNewPiece = true;
+      if (payload.length < minPieceBytes || this.pieceBytes > maxPieceBytes + this.owner.peerQueueBytes) return malformed;
       if (this.pieces.get(key)?.push(payload) === undefined) this.pieces.set(key, [payload]);
       return undefined;
     }
@@ -235,7 +276,7 @@ export class NodeConnection implements PacketSink {
   private takePieces(key: number): readonly Uint8Array[] | undefined {
     const pieces = this.pieces.get(key);
     this.pieces.delete(key);
-    this.pieceBytes -= (pieces?.length ?? 0) * packetBytes;
+    if (pieces !== undefined) for (const { length } of pieces) this.pieceBytes -= length;
     return pieces;
   }
 }

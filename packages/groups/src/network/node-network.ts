@@ -1,4 +1,5 @@
 import type { Lane, MemberId, Transport } from '@quorate/interface';
+import { saturationText } from '@quorate/interface/internal';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import type { NodeId } from '../identifiers.ts';
 
@@ -43,6 +44,16 @@ export interface NodeNetwork {
   hasJustLost(node: NodeId): boolean;
   /** Calls `listener` whenever `isUp` changes, which it does for every connection that ends. Returns a function that removes it. */
   watch(listener: (node: NodeId, isUp: boolean) => void): () => void;
+  /** Lists the links that carry less than this node sends, by the name of the other node. */
+  saturatedLinks(): readonly { readonly node: string; readonly bytesPerSecond: number }[];
   /** Writes what was queued. The node calls it once per turn, before the journal's sync. */
   flush(): void;
+}
+
+/** Returns a sentence about each saturated link for an error, each after a space. */
+export function describeSaturation(network: NodeNetwork): string {
+  return network
+    .saturatedLinks()
+    .map(({ node, bytesPerSecond }) => ` The ${saturationText(node, bytesPerSecond)}.`)
+    .join('');
 }

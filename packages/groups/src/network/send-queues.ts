@@ -10,6 +10,8 @@ export const packetBytes = 262_144;
 const quantumBytes = 65_536;
 /** The bytes that the lanes control, log and bulk may send in one round. */
 const laneShares = [131_072, 131_072, 65_536] as const;
+/** The same in pieces, which are small on a narrow link. The lower limit counts. */
+const lanePieces = [8, 2, 1] as const;
 
 /** A virtual link or a channel, as the queues see it. */
 export interface Stream {
@@ -43,6 +45,8 @@ export function unsentBytes({ queuedBytes, queues }: Stream): number {
 export class SendQueues {
   /** The size of all queued records. */
   bytes = 0;
+  /** The most payload in the next packets. Older releases accept no other size than `packetBytes`. */
+  pieceBytes: number = packetBytes;
   /** Records that open and close links. They precede all frames, so a link is open before its first frame arrives. */
   private readonly signals: Queue = { head: undefined, tail: undefined };
   private signalBytes = 0;
@@ -56,6 +60,11 @@ export class SendQueues {
 
   constructor(output: SendQueues['output']) {
     this.output = output;
+  }
+
+  /** The streams whose frames wait in the log lane. */
+  get waitingInLog(): ReadonlySet<Stream> {
+    return this.turns[1] as Set<Stream>;
   }
 
   push(stream: Stream, lane: Lane, chunks: readonly Uint8Array[]): void {
@@ -73,7 +82,7 @@ export class SendQueues {
    * as a socket would send what was written to it.
    */
   remove(stream: Stream, isOrderly: boolean): void {
-    const keeps = isOrderly && this.signalBytes + stream.queuedBytes <= 4 * packetBytes;
+    const keeps = isOrderly && this.signalBytes + stream.queuedBytes <= Math.min(4 * packetBytes, 16 * this.pieceBytes);
     if (keeps) this.signalBytes += stream.queuedBytes;
     else this.bytes -= stream.queuedBytes;
     for (const [i, queue] of stream.queues.entries()) {
@@ -103,14 +112,15 @@ export class SendQueues {
   private takeLane(i: number): number {
     const turns = this.turns[i] as Set<Stream>;
     if (turns.size === 0) return 0;
+    const shareBytes = Math.min(laneShares[i] as number, (lanePieces[i] as number) * this.pieceBytes);
     let taken = 0;
     for (const stream of turns) {
       const queue = stream.queues[i] as Queue;
       turns.delete(stream);
-      taken += this.take(queue, quantumBytes);
+      taken += this.take(queue, Math.min(quantumBytes, this.pieceBytes));
       if (queue.head === undefined) stream.queues[i] = undefined;
       else turns.add(stream);
-      if (taken >= (laneShares[i] as number)) break;
+      if (taken >= shareBytes) break;
     }
     return taken;
   }
@@ -119,8 +129,8 @@ export class SendQueues {
   private take(queue: Queue, shareBytes: number): number {
     let taken = 0;
     for (let item = queue.head; item !== undefined && taken < shareBytes; item = queue.head) {
-      const length = Math.min(item.length - item.sentBytes, packetBytes);
-      if (this.packed > 0 && this.packed + recordBytes + length > packetBytes) this.emit();
+      const length = Math.min(item.length - item.sentBytes, item.kind < recordKinds.open ? this.pieceBytes : packetBytes);
+      if (this.packed > 0 && this.packed + recordBytes + length > this.pieceBytes) this.emit();
       if (this.packed === 0) this.chunks.push(placeholder);
       if (length === item.length) for (const chunk of item.chunks) this.chunks.push(chunk);
       else slice(item.chunks, item.sentBytes, length, this.chunks);

@@ -1,4 +1,4 @@
-import type { LinkId } from '@quorate/interface';
+import type { LinkId, LinkProgress } from '@quorate/interface';
 import type { CarriedLink, NodeConnection } from './node-connection.ts';
 import type { Peer } from './peer.ts';
 import { decodeReason, encodeReason, recordKinds } from './wire-format.ts';
@@ -56,6 +56,10 @@ export class VirtualLink implements CarriedLink {
 
   drained(): void {
     this.peer.drained();
+  }
+
+  progress(progress: LinkProgress): void {
+    if (this.state === 'up') this.peer.replica.handlers?.progress?.(this.id, progress);
   }
 
   private refuse(reason: string, tell: number | undefined): void {

@@ -8,6 +8,7 @@ import type {
   TransportHandlers,
   TransportPeer,
 } from '@quorate/interface';
+import type { PacedTransport } from '@quorate/interface/internal';
 import { parseReplicaUrl } from '../identifiers.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { NodeConnection } from './node-connection.ts';
@@ -22,7 +23,7 @@ import type { Opening } from './wire-format.ts';
 /** What the transports of all replicas of a node share. */
 export interface TransportHub {
   readonly host: Host;
-  readonly transport: Transport;
+  readonly transport: PacedTransport;
   readonly schedule: PeerSchedule;
   /** The started transports, by member id. The directory's has `directoryAddress`. */
   readonly replicas: Map<MemberId, VirtualTransport>;
@@ -103,8 +104,10 @@ export class VirtualTransport implements Transport {
     return this.linkOf(id)?.queuedBytes ?? 0;
   }
 
-  saturatedAt(): undefined {
-    return undefined;
+  /** Returns the rate of the real link, if that is saturated. This method also tells the replica that its frames are paced already. */
+  saturatedAt(id: LinkId): number | undefined {
+    const connection = this.linkOf(id)?.connection;
+    return connection?.window && this.hub.transport.saturatedAt(connection.link);
   }
 
   closeLink(id: LinkId, reason: string): void {
@@ -145,7 +148,7 @@ export class VirtualTransport implements Transport {
   /** Lets the replica judge the hello of the member `id`. Returns undefined if it admits that member. */
   refusalOf(id: MemberId, hello: Uint8Array, connection: NodeConnection): string | undefined {
     // A certificate names a node, so only the directory can check it.
-    const credentials = this.isDirectory ? this.hub.transport.remoteOf?.(connection.link)?.credentials : undefined;
+    const credentials = this.isDirectory ? this.hub.transport.remoteOf(connection.link)?.credentials : undefined;
     const verdict = this.handlers?.admit(hello, credentials) ?? { refuse: 'E_STOPPED: this replica has stopped.' };
     if ('refuse' in verdict) return verdict.refuse;
     if (verdict.kind === 'member' && verdict.peer === id) return undefined;

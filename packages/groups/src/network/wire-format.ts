@@ -7,7 +7,8 @@ import type { MemberId } from '@quorate/interface';
 /** The first byte of a packet. No frame of a plain member begins with it. */
 const magic = 0x4e;
 const version = 1;
-const headerBytes = 10;
+/** The size of a packet's header. */
+export const headerBytes = 10;
 
 /** The size of a record's row in the table. */
 export const recordBytes = 8;

@@ -9,6 +9,7 @@ import type {
   EntryBatch,
   Index,
   LinkId,
+  LinkProgress,
   MemberId,
   Send,
 } from '@quorate/interface';
@@ -91,6 +92,11 @@ export class QuiescingCore<M> implements Core<QuiesceMessage<M>> {
     } else if (input.type === 'wake') this.idleTime.noteTimer(now, this.clock.lateMs(now));
     if (input.type !== 'wake') this.note(forCore, now);
     this.core.step(forCore, this.clock.read(now));
+  }
+
+  /** Progress only postpones timeouts, so it is no work, and does not start stopped timers. */
+  progress(peer: MemberId, progress: LinkProgress, now: number): void {
+    if (this.pause === undefined) this.core.progress?.(peer, progress, this.clock.read(now));
   }
 
   drain(now: number): Effects<QuiesceMessage<M>> {

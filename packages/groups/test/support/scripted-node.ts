@@ -67,6 +67,7 @@ export class ScriptedNode {
   };
 
   readonly network = {
+    saturatedLinks: () => [],
     isUp: (node) => node !== this.self && !this.down.has(node),
     hasJustLost: (node) => this.down.has(node),
     watch: (watcher) => void this.#watchers.push(watcher),
