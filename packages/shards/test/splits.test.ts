@@ -54,6 +54,17 @@ describe("a partition's leader", () => {
     },
   );
 
+  test('sends a late slice again only once a later command has been answered', () => {
+    const { space, work, progress } = splitting();
+    space.on('adopt 2', () => undefined);
+    space.on('nothing 2', () => undefined);
+    work();
+    space.node.advance(6000);
+    expect(space.sent.slice(-2)).toEqual(['adopt 2', 'nothing 2']);
+    space.node.advance(2000);
+    expect(progress()).toEqual(['al', 'mnyz', true]);
+  });
+
   test("releases only what the new partition has, if an earlier leader's smaller slice came first", () => {
     const { space, source, target, work, progress } = splitting();
     space.on('adopt 2', (deliver) => target.apply({ do: 'adopt', ...topSlice(source.machine, 'm', 1) }) && deliver());

@@ -6,6 +6,7 @@ import { endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
 import { unlessReadFails } from '../partition/records.ts';
+import type { Answer } from '../routing/partition-client.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';
 import { hasRoomFor } from './has-room-for.ts';
 import { splitKey, topSlice } from './split-keys.ts';
@@ -14,6 +15,9 @@ import type { SplitSearch } from './split-keys.ts';
 const maxSliceBytes = 512 * 1024;
 /** A merged partition stays for so many election timeouts, because dropping it ends the calls still on their way with an unknown outcome. */
 const lingerTimeouts = 2;
+/** The election timeouts that a step may take, and those that a slice may take on a narrow link. */
+const stepTimeouts = 4;
+const sliceTimeouts = 120;
 
 /**
  * Lets a partition's leader open, split, merge and drop the partition. Each step follows from the partition's state and the directory alone, so any
@@ -136,10 +140,31 @@ export class RangeKeeper {
     if (!this.machine.loadTop(start, this.sliceBytes())) return this.goOn();
     // The slice may have grown while it waited for its locks, and then needs more than one command.
     const slice = topSlice(this.machine, start, this.sliceBytes());
-    this.context.client.submit(to, { do: 'adopt', ...slice }, this.begin(), (answer) => {
+    this.sendSlice(to, { do: 'adopt', ...slice }, (answer) => {
       if (answer.is === 'status' && answer.start < end) this.submit({ do: 'release', start: answer.start, to });
       else this.end(false);
     });
+  }
+
+  /**
+   * A late slice may still be on its way, and copies would fill a narrow link for good. So empty commands follow the slice, which counts as
+   * lost only if one of them is answered first. `done` then gets that answer.
+   */
+  private sendSlice(to: GroupId, adopt: Command, done: (answer: Answer) => void): void {
+    const { client, node } = this.context;
+    const deadlineMs = node.host.monotonicMs() + sliceTimeouts * node.electionTimeoutMs;
+    let isAnswered = false;
+    const overdue = new Alarm(node.host, () => send({ do: 'nothing' }));
+    const send = (command: Command): void => {
+      overdue.set(this.begin());
+      client.submit(to, command, deadlineMs, (answer) => {
+        if (isAnswered) return;
+        isAnswered = true;
+        overdue.stop();
+        done(answer);
+      });
+    };
+    send(adopt);
   }
 
   private sliceBytes(): number {
@@ -170,7 +195,7 @@ export class RangeKeeper {
   private begin(): number {
     const { host, electionTimeoutMs } = this.context.node;
     this.isBusy = true;
-    return host.monotonicMs() + 4 * electionTimeoutMs;
+    return host.monotonicMs() + stepTimeouts * electionTimeoutMs;
   }
 
   /** Ends a step. It counts as busy until the next one, so that traffic does not cut a backoff short. */
