@@ -5,6 +5,7 @@ import type { Uses } from '../components.ts';
 import type { LearnerThrottle } from './learner-throttle.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
+import { saturatedAt } from '../peers/pacing.ts';
 import type { Snapshots } from './snapshots.ts';
 
 const lostFile = new Set(['E_SNAP_DAMAGED', 'E_SNAP_MISSING', 'E_DISK_MISSING', 'E_DISK_IO']);
@@ -38,7 +39,9 @@ export class SnapshotServe<M> {
     this.throttle.admit(this.links.peerOf(link), this.member.options.limits.snapshotChunkBytes, (granted, spent) => {
       const newest = this.waiting.get(link) ?? request;
       this.waiting.delete(link);
-      this.answer(link, { ...newest, maxBytes: Math.max(1, Math.min(newest.maxBytes, granted)) }, spent);
+      // The downloads of many groups may share a narrow link, and each must ask again before its snapshot counts as unused.
+      const inTwoSeconds = 2 * (saturatedAt(this.member.options.transport, link) ?? Infinity);
+      this.answer(link, { ...newest, maxBytes: Math.max(1, Math.min(newest.maxBytes, granted, inTwoSeconds)) }, spent);
     });
   }
 
