@@ -27,6 +27,7 @@ jobs:
           for protocol in raft multi-paxos zab; do
             node apps/sim/bin/quorate-sim.mjs run --protocol $protocol --workload kv-light --first-seed "$(date +%s)" --seeds 300 --trace-dir campaign
             node apps/sim/bin/quorate-sim.mjs run --protocol $protocol --workload kv-partitions --first-seed "$(date +%s)" --seeds 300 --trace-dir campaign
+            node apps/sim/bin/quorate-sim.mjs run --protocol $protocol --workload kv-narrow --first-seed "$(date +%s)" --seeds 100 --trace-dir campaign
             for workload in groups-heavy shards-heavy; do
               node apps/sim/bin/quorate-sim.mjs run --protocol $protocol --workload $workload --first-seed "$(date +%s)" --seeds 20 --trace-dir campaign
             done

@@ -220,8 +220,8 @@ export const marks: readonly CoveragePoint[] = [
  * they were not tested.
  */
 export function marksOf(protocol: string, workload: string, quiesces = false): readonly CoveragePoint[] {
-  // The coverage points are about faults that this workload leaves out.
-  if (workload === 'kv-partitions') return [];
+  // The coverage points are about faults and small limits that these workloads leave out.
+  if (workload === 'kv-partitions' || workload === 'kv-narrow') return [];
   if (workload === 'lifecycle') return lifecycleMarks;
   if (workload === 'lifecycle-nodes') return lifecycleMarks.filter((mark) => !memberOnlyMarks.includes(mark));
   const all = [

@@ -4,13 +4,17 @@ import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
 import { encodeCommand, wholeState } from '@quorate/member/assembly';
 import type { Plan, SimulationContext } from '@quorate/simulator';
 import type { SimulatedService } from '@quorate/testing/seeds';
+import { withEngines } from './engines/with-engines.ts';
 import { lifecycleNames } from './lifecycle/lifecycle-plan.ts';
+import { scheduleNarrowLinks } from './narrow/narrow-links.ts';
+import { narrowPlan } from './narrow/narrow-plan.ts';
 import { heavyPlan } from './nodes/heavy-plan.ts';
 import type { NodeBugs } from './nodes/node-cluster.ts';
 import { nodePlan } from './nodes/node-plan.ts';
 import { scheduleLastingPartition } from './partitions/lasting-partition.ts';
 import { partitionPlan } from './partitions/partition-plan.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
+import { withScrub } from './scrub/with-scrub.ts';
 import { GroupsWorkload } from './workloads/groups/groups-workload.ts';
 import { appendCommand, ListMachine } from './workloads/groups/list-machine.ts';
 import { hashedHealthMachine } from './workloads/health/health-machine.ts';
@@ -158,10 +162,24 @@ export const partitionsUnderTest: ServiceUnderTest = {
   },
 };
 
+/** The store with large values on narrow links, besides the other faults. */
+export const narrowUnderTest: ServiceUnderTest = {
+  ...kvUnderTest,
+  name: 'kv-narrow',
+  seconds: 20,
+  adaptPlan: (plan) => narrowPlan(withEngines(withScrub(plan))),
+  workload(scene) {
+    const workload = new KvWorkload(scene);
+    scheduleNarrowLinks(scene, workload);
+    return workload;
+  },
+};
+
 const allServices: readonly ServiceUnderTest[] = [
   ...services,
   { ...kvUnderTest, name: 'kv-light', adaptPlan: lightPlan },
   partitionsUnderTest,
+  narrowUnderTest,
   ...heavyServices,
 ];
 

@@ -26,7 +26,7 @@ const workload: FlagDefinition = {
   kind: 'choice',
   default: 'kv',
   choices: workloadNames,
-  help: 'the service that clients use: the key-value store, the lock service, the health-check service, many groups on whole nodes, spaces with splits and transactions on them, or a state with mutations. kv-light has the faults of kv with fewer calls and no overload. kv-partitions checks that a connected majority keeps writing while other links stay cut. The heavy ones check ten times as many calls, during rolling upgrades and rollbacks. The lifecycle ones open members or nodes as programs do, and check repairs, joins and standbys',
+  help: 'the service that clients use: the key-value store, the lock service, the health-check service, many groups on whole nodes, spaces with splits and transactions on them, or a state with mutations. kv-light has the faults of kv with fewer calls and no overload. kv-partitions checks that a connected majority keeps writing while other links stay cut. kv-narrow adds large values and links of 1 to 10 Mbit/s to the faults of kv. The heavy ones check ten times as many calls, during rolling upgrades and rollbacks. The lifecycle ones open members or nodes as programs do, and check repairs, joins and standbys',
 };
 const quiesce: FlagDefinition = {
   name: 'quiesce',

@@ -3,7 +3,7 @@ import type { Plan } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
 
 /** A variant that gives all built-in protocols their default options. Without pre-votes or damping, outsiders can depose any leader. */
-const defaultVariant = 0.555;
+export const defaultVariant = 0.555;
 
 /** Returns a plan of three or five voters without faults of its own, so that only the partition can delay a write. */
 export function partitionPlan({ seed, chaosMs, delivery, realCodec }: Plan): Plan {

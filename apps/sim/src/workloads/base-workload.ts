@@ -1,5 +1,6 @@
 const bases: ReadonlyMap<string, string> = new Map([
   ['kv-light', 'kv'],
+  ['kv-narrow', 'kv'],
   ['kv-partitions', 'kv'],
   ['groups-heavy', 'groups'],
   ['shards-heavy', 'shards'],

@@ -107,7 +107,10 @@ function changesOf(input: KvInput, output: KvOutput | undefined, revision: numbe
   return [{ revision, key: input.key, value: input.op === 'delete' ? null : input.value }];
 }
 
+/** Longer commands differ within their first bytes, and would exceed the number of arguments that a call can have. */
+const nameBytes = 4096;
+
 // Converts bytes to a string, for use as a map key. Spreading the bytes as arguments would be several times slower.
 function nameOf(bytes: Uint8Array): string {
-  return Reflect.apply(String.fromCharCode, undefined, bytes) as string;
+  return Reflect.apply(String.fromCharCode, undefined, bytes.length > nameBytes ? bytes.subarray(0, nameBytes) : bytes) as string;
 }

@@ -7,7 +7,7 @@ import { WatchHub } from '@quorate/kv/state-machine';
 import { createRecorder, kvModel } from '@quorate/linearizability';
 import type { KvInput, KvOutput, Recorder, Revisioned } from '@quorate/linearizability';
 import { clientUrl, drawKinds, logarithm } from '@quorate/simulator';
-import type { Observer, SimClientProcess, SimulationContext } from '@quorate/simulator';
+import type { Observer, SimClientProcess, SimMember, SimulationContext } from '@quorate/simulator';
 import type { CountKvMark, CoverageCounts } from '../../coverage.ts';
 import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../workload.ts';
 import { AppliedLog } from './applied-log.ts';
@@ -20,6 +20,8 @@ import { WatchTraffic } from './watch-traffic.ts';
 
 /** The maximum number of pending operations of one client. Each of them is a logical process of the history. */
 const lanes = 2;
+
+const largePutTimeoutMs = 30_000;
 
 /** A pending call. */
 interface Call {
@@ -130,6 +132,21 @@ export class KvWorkload implements CheckedWorkload {
     this.judgement = checkKvHistory(this.scene, this.recorder.history(), this.delivered);
     this.holder.check();
     this.watches.check();
+  }
+
+  /** Writes a large value at a member, as its own program would. If the member crashes, the call stays open in the history. */
+  putAt(member: SimMember, input: KvInput, failed: (error: ConsensusError) => void): void {
+    const { process, replica } = member;
+    process?.input(() => {
+      const call = { process: this.recorder.newProcess(), input, calledMs: this.scene.world.time.nowMs };
+      const { body } = encodeOperation(input);
+      this.recorder.call(call.process, input, `member ${member.id}, ${Math.round(call.calledMs)} ms`);
+      this.delivered.sent(body, input);
+      replica?.submit(body, process.host.monotonicMs() + largePutTimeoutMs, (error, reply) => {
+        this.settle(call, error, reply);
+        if (error !== undefined) failed(error);
+      });
+    });
   }
 
   /** Sends a command that is not part of the history. */
