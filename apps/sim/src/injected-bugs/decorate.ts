@@ -13,6 +13,7 @@ export function decorateCore<M>(kind: CoreKind<M>, change: (core: Core<M>) => Pa
       const same: Core<M> = {
         step: (input, now) => core.step(input, now),
         drain: (now) => core.drain(now),
+        progress: (peer, progress, now) => core.progress?.(peer, progress, now),
         cached: (from, maxBytes) => core.cached(from, maxBytes),
         metaAt: (index) => core.metaAt(index),
         status: () => core.status(),

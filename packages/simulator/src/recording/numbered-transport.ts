@@ -55,6 +55,7 @@ export function numberedTransport(transport: Transport, ledger: Ledger, record: 
       handlers.frame(link, frame.subarray(headBytes));
     },
     unreachable: (peer) => handlers.unreachable?.(peer),
+    progress: (link, progress) => handlers.progress?.(link, progress),
     drained: (link) => handlers.drained(link),
     trouble: (peer, text) => handlers.trouble(peer, text),
   });

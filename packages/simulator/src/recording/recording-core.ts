@@ -32,6 +32,7 @@ function watch<M>(kind: CoreKind<M>, setup: CoreSetup, recorder: { ledger: Ledge
       ledger.drained(record, effects, status);
       return effects;
     },
+    progress: (peer, progress, now) => core.progress?.(peer, progress, now),
     cached: (from, maxBytes) => core.cached(from, maxBytes),
     metaAt: (index) => core.metaAt(index),
     status,
