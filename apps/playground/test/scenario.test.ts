@@ -53,6 +53,14 @@ describe.each(protocols)('on %s', (protocol) => {
     expect(lossy.elections(3000)).toEqual([]);
   });
 
+  test('a burst on throttled links shows as whole messages, and causes no election', () => {
+    const narrow = new Run('members=3&seconds=7&timeout=1000&requests=0&faults=3000:throttle,3100:burst', protocol);
+    const carried = narrow.sent(3100, 7000).filter(({ entries }) => entries !== '');
+    expect(new Set(carried.filter(({ receivedMs }) => (receivedMs ?? 0) > 5000).map(({ to }) => to)).size).toBe(2);
+    for (const { dueMs, receivedMs } of carried) expect(Math.abs((receivedMs ?? Infinity) - dueMs)).toBeLessThan(5);
+    expect(narrow.elections(3000)).toEqual([]);
+  });
+
   test('a leader that stops hands over, and first-leader still names it afterwards', () => {
     const rolled = run('delay=1&faults=1500:stop:first-leader,2200:restart:first-leader');
     const first = rolled.leader(1500);

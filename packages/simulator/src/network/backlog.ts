@@ -15,7 +15,6 @@ export class Backlog {
   rate = 0;
   private readonly transmitted: (lane: Lane, frame: Uint8Array) => void;
   private readonly lanes: Record<Lane, Waiting[]> = { control: [], log: [], bulk: [] };
-  private readonly laneBytes: Record<Lane, number> = { control: 0, log: 0, bulk: 0 };
   private readonly socket: Waiting[] = [];
   private socketBytes = 0;
   /** The part of the socket's first frame that has left. */
@@ -36,16 +35,13 @@ export class Backlog {
     return first === undefined || this.rate === 0 ? Infinity : Math.max(0, first.frame.length - this.carriedBytes) / this.rate;
   }
 
-  /** The time until the last frame of a lane has left, if nothing changes. It is 0 while a partition stops the link. */
-  waitMs(lane: Lane): number {
-    const { control, log, bulk } = this.laneBytes;
-    const waiting = control + (lane === 'control' ? 0 : log) + (lane === 'bulk' ? bulk : 0);
-    return this.rate === 0 ? 0 : (this.socketBytes - this.carriedBytes + waiting) / this.rate;
+  /** The time until the socket is empty, which is all that a closed link still sends. It is 0 while a partition stops the link. */
+  get drainMs(): number {
+    return this.rate === 0 ? 0 : (this.socketBytes - this.carriedBytes) / this.rate;
   }
 
   add(lane: Lane, frame: Uint8Array): void {
     this.lanes[lane].push({ lane, frame });
-    this.laneBytes[lane] += frame.length;
     this.fillSocket();
   }
 
@@ -70,7 +66,6 @@ export class Backlog {
     while (this.socketBytes - this.carriedBytes < socketBufferBytes) {
       const next = control.shift() ?? log.shift() ?? bulk.shift();
       if (next === undefined) return;
-      this.laneBytes[next.lane] -= next.frame.length;
       this.socketBytes += next.frame.length;
       this.socket.push(next);
     }

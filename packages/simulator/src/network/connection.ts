@@ -153,9 +153,8 @@ export class Connection {
     const { from, to } = direction;
     const waits = !this.broken && (direction.backlog?.isEmpty === false || network.isNarrow(from, to));
     if (!this.broken) direction.queued(frame.length);
-    const waitMs = waits ? this.enqueue(side, lane, frame) : 0;
-    const flight = this.broken || waits ? undefined : direction.launch(lane, frame);
-    network.tap?.sent(from, to, frame, flight?.arriveMs ?? network.nowMs + waitMs + network.leastDelay(from, to));
+    if (waits) this.enqueue(side, lane, frame);
+    const flight = waits ? undefined : this.launch(direction, lane, frame);
     if (this.broken) return true;
     if (direction.queuedBytes > network.setup.queueBytes) {
       network.counters.overflows += 1;
@@ -166,16 +165,24 @@ export class Connection {
     return true;
   }
 
-  /** Makes a frame wait for a narrow link, and returns for how long it is expected to. */
-  private enqueue(side: Side, lane: Lane, frame: Uint8Array): number {
+  /** Lets a frame leave its machine. Returns undefined if the frame is lost. */
+  private launch(direction: Direction, lane: Lane, frame: Uint8Array): Flight | undefined {
+    const { network } = this;
+    const { from, to } = direction;
+    const flight = this.broken ? undefined : direction.launch(lane, frame);
+    network.tap?.sent(from, to, frame, flight?.arriveMs ?? network.nowMs + network.leastDelay(from, to), direction);
+    return flight;
+  }
+
+  /** Makes a frame wait for a narrow link. */
+  private enqueue(side: Side, lane: Lane, frame: Uint8Array): void {
     const direction = this.directionFrom(side);
     direction.backlog ??= new Backlog(direction.to, (itsLane, transmitted) => {
       if (this.broken) return;
       direction.joinLanes();
-      this.fly(side, direction, direction.launch(itsLane, transmitted));
+      this.fly(side, direction, this.launch(direction, itsLane, transmitted));
     });
     this.network.uplink(direction.from).send(direction.backlog, lane, frame);
-    return direction.backlog.waitMs(lane);
   }
 
   private fly(side: Side, direction: Direction, flight: Flight | undefined): void {

@@ -72,7 +72,7 @@ export class Direction {
   /** The time in milliseconds until all sent frames have arrived. */
   behind(): number {
     const { nowMs } = this.network;
-    return Math.max(...this.lastMs, nowMs + (this.backlog?.waitMs('bulk') ?? 0)) - nowMs + this.quiet();
+    return Math.max(...this.lastMs, nowMs + (this.backlog?.drainMs ?? 0)) - nowMs + this.quiet();
   }
 
   /** Adds a frame to the sender's queue. */

@@ -230,7 +230,7 @@ export class Endpoint implements Transport {
  * Allocates frames from large blocks, because creating a view is about five times as fast as creating a small array. Memory is
  * never reused.
  */
-class FrameSlab {
+export class FrameSlab {
   private block = new Uint8Array(slabBytes);
   private used = 0;
 

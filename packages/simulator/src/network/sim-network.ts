@@ -35,9 +35,10 @@ export interface NetworkSetup {
   readonly distancesMs?: Distances;
 }
 
-/** Sees every frame when it is sent, and the same array again if a process takes it. */
+/** Sees every frame when it leaves its machine, and the same array again if a process takes it. */
 export interface FrameTap {
-  sent(from: number, to: number, frame: Uint8Array, dueMs: number): void;
+  /** `link` is the same object for all frames in one direction of a connection. */
+  sent(from: number, to: number, frame: Uint8Array, dueMs: number, link?: object): void;
   received(frame: Uint8Array): void;
 }
 
