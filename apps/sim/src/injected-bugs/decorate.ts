@@ -1,4 +1,4 @@
-import type { Core, CoreKind, Journal, Storage, Transport } from '@quorate/interface';
+import type { Core, CoreKind, Journal, LinkId, Storage, Transport } from '@quorate/interface';
 
 /** Wraps a core kind, replacing some methods of each core that it creates. */
 export function decorateCore<M>(kind: CoreKind<M>, change: (core: Core<M>) => Partial<Core<M>>): CoreKind<M> {
@@ -73,8 +73,13 @@ function journalWith(journal: Journal, { append, listen }: JournalChange): Journ
 }
 
 /** Wraps a transport, replacing its `send`. */
-export function decorateSend(transport: Transport, send: Transport['send']): Transport {
+export function decorateSend(
+  transport: Transport & { saturatedAt?(link: LinkId): number | undefined },
+  send: Transport['send'],
+): Transport {
   return {
+    // This method tells a replica that its node paces the links already.
+    ...(transport.saturatedAt && { saturatedAt: transport.saturatedAt.bind(transport) }),
     delivery: transport.delivery,
     start: (handlers, done) => transport.start(handlers, done),
     setPeers: (peers) => transport.setPeers(peers),

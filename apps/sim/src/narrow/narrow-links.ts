@@ -20,20 +20,21 @@ export function scheduleNarrowLinks(scene: SimulationContext, workload: KvWorklo
   if (plan.chaosMs <= firstWriteMs) return;
   const isCalm = plan.enabled.length === 0 && plan.variant === defaultVariant && plan.engines === undefined;
   if (isCalm) time.at(firstWriteMs, () => checkLeaderStays(scene));
-  for (const burst of [1, 2])
-    time.at(firstWriteMs + next() * (plan.chaosMs - firstWriteMs), () => {
-      const count = pick([1, 1, 3, 40], next());
-      const running = cluster.present.filter(({ isUp }) => isUp);
-      if (running.length === 0) return;
-      const member = (next() < 0.6 ? cluster.leader : undefined) ?? pick(running, next());
-      for (let i = 0; i < count; i++) {
-        const key = `large-${burst}-${i}`;
-        workload.putAt(member, { op: 'put', key, value: key.padEnd(burstBytes / count, '.') }, (error) => {
-          if (isCalm && time.nowMs < plan.chaosMs && error.code !== 'E_OVERLOADED')
-            ledger.violate('overload', `narrow links alone made a write at member ${member.id} fail: ${error.message}`);
-        });
-      }
-    });
+  const write = (burst: number): void => {
+    const { leader } = cluster;
+    // Without a leader, the values would be refused and never reach a link.
+    if (leader?.replica?.status().settled !== true) return void time.at(time.nowMs + plan.heartbeatMs, () => write(burst));
+    const count = pick([1, 1, 3, 40], next());
+    const member = next() < 0.6 ? leader : pick(cluster.present, next());
+    for (let i = 0; i < count; i++) {
+      const key = `large-${burst}-${i}`;
+      workload.putAt(member, { op: 'put', key, value: key.padEnd(burstBytes / count, '.') }, (error) => {
+        if (isCalm && time.nowMs < plan.chaosMs && error.code !== 'E_OVERLOADED')
+          ledger.violate('overload', `narrow links alone made a write at member ${member.id} fail: ${error.message}`);
+      });
+    }
+  };
+  for (const burst of [1, 2]) time.at(firstWriteMs + (burst / 2) * next() * (plan.chaosMs - firstWriteMs), () => write(burst));
 }
 
 /** Returns the fewest bytes per millisecond that a link between members may get. */

@@ -32,5 +32,7 @@ export function narrowPlan(plan: Plan): Plan {
   if (next() < 0.2 || plan.engines?.catchUpMs !== undefined)
     return { ...referencePlan(plan.seed, plan.chaosMs), ...settings, variant: defaultVariant };
   const enabled = plan.enabled.filter((kind) => !loads.has(kind));
-  return { ...plan, ...settings, enabled, actions: plan.actions.filter(({ kind }) => !loads.has(kind)) };
+  // The faults were drawn for shorter timeouts, and all of them together often leave no time for an election.
+  const share = pick([0.25, 0.5, 1], next());
+  return { ...plan, ...settings, enabled, actions: plan.actions.filter(({ kind }) => !loads.has(kind) && next() < share) };
 }

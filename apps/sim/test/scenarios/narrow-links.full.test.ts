@@ -1,0 +1,34 @@
+import type { BugInjectors } from '@quorate/simulator';
+import { expect, test } from 'vitest';
+import { decorateSend } from '../../src/injected-bugs/decorate.ts';
+import { nodeCrc32 } from '../../src/node-crc32.ts';
+import { protocolNamed, protocolNames } from '../../src/protocols.ts';
+import { planOf, runSeed } from '../../src/run-seed.ts';
+import { narrowUnderTest as service } from '../../src/services.ts';
+
+const withoutFaults = 184_000_004;
+const withFaults = 184_000_005;
+
+function run(name: string, seed: number, plants: BugInjectors = {}) {
+  const protocol = protocolNamed(name) ?? expect.unreachable();
+  return runSeed({ protocol, service, plan: planOf(protocol, seed, 20, service), plants, crc32: nodeCrc32 });
+}
+
+test.each(protocolNames)('under %s large values cross narrow links, with and without other faults', (name) => {
+  for (const seed of [withoutFaults, withFaults]) {
+    const { violations, ending, network } = run(name, seed);
+    expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
+    expect(network.bytes).toBeGreaterThan(500_000);
+  }
+});
+
+test('the check reports a leader that large values depose', () => {
+  const plants: BugInjectors = {
+    transport: (transport) =>
+      decorateSend(transport, (link, lane, chunks) => {
+        if (chunks.some(({ length }) => length > 2048)) transport.closeLink(link, 'the frame takes too long');
+        return transport.send(link, lane, chunks);
+      }),
+  };
+  expect(run('zab', withoutFaults, plants).violations[0]?.text).toContain('narrow links alone');
+});
