@@ -8,6 +8,8 @@ import { describe, expect, test } from 'vitest';
 const state = { name: 'counter', initial: { total: 0 }, apply: (counter: { total: number }, _: string) => (counter.total += 1) };
 const kibibyte = 'x'.repeat(1024);
 const patient = { timeoutMs: 40_000 };
+/** Without a listener, members print their warnings about saturated links. */
+const onEvent = (): void => undefined;
 const bytesPerSecond = 500_000;
 const transferMs = (commands: number): number => (1000 * commands * kibibyte.length) / bytesPerSecond;
 
@@ -15,7 +17,7 @@ describe.each(Object.entries({ raft, multiPaxos, zab }))('%s at 4 Mbit/s', (_, p
   const core = protocol() as unknown as CoreKind<never>;
 
   test('a burst succeeds, and the leader stays', async () => {
-    await using cluster = await testCluster({ state, core });
+    await using cluster = await testCluster({ state, core, onEvent });
     const leader = await cluster.leader();
     cluster.throttle(bytesPerSecond);
     const startMs = cluster.now();
@@ -26,7 +28,7 @@ describe.each(Object.entries({ raft, multiPaxos, zab }))('%s at 4 Mbit/s', (_, p
   });
 
   test('a member that the quorum needs catches up', async () => {
-    await using cluster = await testCluster({ state, core });
+    await using cluster = await testCluster({ state, core, onEvent });
     const leader = await cluster.leader();
     const [behind, lost] = Object.values(cluster.members).filter((member) => member !== leader) as [typeof leader, typeof leader];
     await behind.execute('');
