@@ -34,7 +34,7 @@ export function messageTap(members: readonly SimMember[], headerBytes: number, w
 }
 
 /** The header of the fragments into which a member cuts a large frame: its first byte, the bits of its second byte, and its size. */
-const fragment = { type: 4, bulk: 1, last: 2, headerBytes: 16 } as const;
+const fragment = { type: 4, bulk: 1, last: 2, headerBytes: 20 } as const;
 
 /** Returns a function that yields each whole frame, and undefined while fragments are missing. */
 function fragmentJoiner(): (link: object, bytes: Uint8Array) => Uint8Array | undefined {
