@@ -5,7 +5,11 @@ import { testCluster } from '@quorate/testing';
 import { zab } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 
-const state = { name: 'counter', initial: { total: 0 }, apply: (counter: { total: number }, _: string) => (counter.total += 1) };
+const state = {
+  name: 'counter',
+  initial: { total: 0 },
+  apply: (counter: { total: number }, _text: string) => (counter.total += 1),
+};
 const kibibyte = 'x'.repeat(1024);
 const patient = { timeoutMs: 40_000 };
 /** Without a listener, members print their warnings about saturated links. */
