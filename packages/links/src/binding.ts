@@ -3,6 +3,7 @@ import type { Connection } from './connection.ts';
 import type { FrameKind } from './frame-kinds.ts';
 import type { QueuedFrame } from './lane-queues.ts';
 import type { LinkHost } from './link-host.ts';
+import type { Lookup } from './resolve-with.ts';
 import type { TcpAddress } from './tcp-address.ts';
 
 /**
@@ -16,6 +17,11 @@ export interface Binding {
    * `scheme://host:port`, and the methods below find its scheme in the address. Default `['tcp']`.
    */
   readonly schemes?: readonly string[] | undefined;
+  /**
+   * Looks up the host names of peers, as `lookup` of `node:dns` does. `dial` then finds the addresses in `address.resolved`: while
+   * lookups are slow or fail, the last known ones. Default: `dial` has to resolve a name itself, within `connectTimeoutMs`.
+   */
+  readonly lookup?: Lookup | undefined;
   /** Starts an outbound connection. The returned wire reports its events to `connection`. */
   dial(address: TcpAddress, connection: Connection): Wire;
   /**

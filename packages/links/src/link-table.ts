@@ -13,6 +13,7 @@ import type { Binding, ConnectionAcceptor, Wire } from './binding.ts';
 import { Connection, superseded, type ConnectionOwner } from './connection.ts';
 import { PeerDialler, type DiallerOwner } from './peer-dialler.ts';
 import { frameKinds } from './frame-kinds.ts';
+import { HostNames, isHostName, type Resolution } from './host-names.ts';
 import type { LinkHost } from './link-host.ts';
 import { frameSizeProblem } from './frame-size.ts';
 import type { LinkOptions } from './link-options.ts';
@@ -34,6 +35,7 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
   private readonly binding: Binding;
   private readonly handlers: TransportHandlers;
   private readonly log: WarningLog;
+  private readonly names: HostNames | undefined;
   private readonly connections = new Set<Connection>();
   private readonly links = new Map<LinkId, Connection>();
   private readonly members = new Map<MemberId, Connection>();
@@ -53,6 +55,7 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
     this.host = binding.host;
     this.options = options;
     this.handlers = handlers;
+    this.names = binding.lookup && new HostNames(binding.lookup, binding.host);
     this.log = createWarningLog(
       () => binding.host.monotonicMs(),
       (peer, text) => this.later(() => handlers.trouble(peer, text)),
@@ -191,14 +194,16 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
     if (!connection.dialled) this.inbound--;
     const { peer, link } = connection;
     const about = connection.expected ?? peer;
-    if (report) this.log.report(about, connection.wire.remote, reason);
+    const dialler = about === undefined ? undefined : this.diallers.get(about);
+    const stale = link === 0 && dialler?.connection === connection ? dialler.lookupProblem : undefined;
+    const note = stale === undefined ? '' : ` (The last known address was dialled. ${stale})`;
+    if (report) this.log.report(about, connection.wire.remote, reason + note);
     if (link !== 0 && peer !== undefined) {
       this.links.delete(link);
       if (this.members.get(peer) === connection) this.members.delete(peer);
       this.later(() => this.handlers.linkDown(peer, link, reason));
     }
     if (this.isClosing || about === undefined) return;
-    const dialler = this.diallers.get(about);
     if (dialler !== undefined && (dialler.connection === connection || (link !== 0 && connection.kind === 'member'))) {
       dialler.ended(connection, link === 0 ? undefined : this.host.monotonicMs() - connection.startedMs);
       if (link === 0 && reason !== superseded && !this.isLinked(dialler)) this.later(() => this.handlers.unreachable?.(about));
@@ -209,7 +214,16 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
     return this.handlers.self !== 0 && this.members.has(dialler.peer.id);
   }
 
-  dial(dialler: PeerDialler, url: string): Connection | undefined {
+  resolve(url: string, done: (resolution: Resolution) => void): { cancel(): void } | undefined {
+    const name = parseAddress(url, this.binding.schemes)?.host;
+    if (name === undefined || !isHostName(name)) return undefined;
+    return this.names?.resolve(name, (resolution) => {
+      done(resolution);
+      this.settle();
+    });
+  }
+
+  dial(dialler: PeerDialler, url: string, resolution?: Resolution): Connection | undefined {
     const address = parseAddress(url, this.binding.schemes);
     if (address === undefined) {
       this.log.report(
@@ -219,8 +233,15 @@ export class LinkTable implements ConnectionOwner, DiallerOwner, ConnectionAccep
       );
       return undefined;
     }
+    const { addresses: resolved, problem } = resolution ?? {};
+    if (resolved === undefined && problem !== undefined) {
+      this.log.report(dialler.peer.id, url, problem);
+      // A member would conclude that the peer is dead, which a lookup cannot show. Others merely turn to their next URL.
+      if (this.handlers.self === 0) this.later(() => this.handlers.unreachable?.(dialler.peer.id));
+      return undefined;
+    }
     const connection = new Connection(this, true, dialler.peer.id);
-    connection.wire = this.binding.dial(address, connection);
+    connection.wire = this.binding.dial({ ...address, ...(resolved && { resolved }) }, connection);
     this.connections.add(connection);
     return connection;
   }

@@ -1,5 +1,6 @@
 import type { TransportPeer } from '@quorate/interface';
 import type { Connection } from './connection.ts';
+import type { Resolution } from './host-names.ts';
 import type { LinkHost } from './link-host.ts';
 import type { LinkOptions } from './link-options.ts';
 
@@ -9,8 +10,10 @@ export interface DiallerOwner {
   readonly options: LinkOptions;
   /** True while a link to this peer is up, dialled by either end. */
   isLinked(dialler: PeerDialler): boolean;
-  /** Starts one connection attempt. Returns undefined if the URL is invalid. */
-  dial(dialler: PeerDialler, url: string): Connection | undefined;
+  /** Looks up the host name of a URL. Returns undefined, and does not call `done`, if there is nothing to look up. */
+  resolve(url: string, done: (resolution: Resolution) => void): { cancel(): void } | undefined;
+  /** Starts one connection attempt. Returns undefined if the URL is invalid, or its host has no address. */
+  dial(dialler: PeerDialler, url: string, resolution?: Resolution): Connection | undefined;
 }
 
 /**
@@ -20,9 +23,12 @@ export class PeerDialler {
   readonly peer: TransportPeer;
   /** The current connection attempt, or the link that resulted from it. */
   connection: Connection | undefined;
+  /** Why the current attempt uses the addresses of an earlier lookup, if it does. */
+  lookupProblem: string | undefined;
   private readonly owner: DiallerOwner;
   private attempts = 0;
   private nextUrl = 0;
+  /** The backoff, or the wait for a lookup. */
   private timer: { cancel(): void } | undefined;
   private closed = false;
 
@@ -37,8 +43,15 @@ export class PeerDialler {
     const { urls } = this.peer;
     const url = urls[this.nextUrl % Math.max(urls.length, 1)];
     this.nextUrl++;
-    if (url !== undefined) this.connection = this.owner.dial(this, url);
-    if (this.connection === undefined && url !== undefined) this.backOff();
+    if (url === undefined) return;
+    const dial = (resolution?: Resolution): void => {
+      this.timer = undefined;
+      this.lookupProblem = resolution?.problem;
+      this.connection = this.owner.dial(this, url, resolution);
+      if (this.connection === undefined) this.backOff();
+    };
+    this.timer = this.owner.resolve(url, dial);
+    if (this.timer === undefined) dial();
   }
 
   /** Called when a connection to this peer has ended. `upMs` is how long its link was up, or undefined if no link came up. */
@@ -57,6 +70,8 @@ export class PeerDialler {
   linked(connection: Connection): void {
     this.timer?.cancel();
     this.timer = undefined;
+    // A peer that dials in may be new or have moved. Its address is learned now, in case the name servers are down when it is needed.
+    if (!connection.dialled) for (const url of this.peer.urls) this.owner.resolve(url, () => undefined)?.cancel();
     const own = this.connection;
     if (own !== undefined && own !== connection && !own.isUp) own.end('another connection to this peer was established first');
   }

@@ -4,6 +4,8 @@ export interface TcpAddress {
   readonly port: number;
   /** The scheme of the URL, which is one of the binding's `schemes`, such as `wss`. It is absent for `tcp`. */
   readonly scheme?: string;
+  /** The IP addresses of a host name that is dialled, if the binding has a `lookup`. */
+  readonly resolved?: readonly string[];
 }
 
 /** The URL schemes of a binding that declares none. */

@@ -1,11 +1,13 @@
 import type { TransportFailure } from '@quorate/interface';
-import type { LinkHost, Listener, TcpAddress } from '@quorate/links';
+import type { LinkHost, Listener, Lookup, TcpAddress } from '@quorate/links';
 
 /**
  * The sockets that links need. node-network.ts implements them for Node, and tests use fakes. Callbacks are always asynchronous.
  */
 export interface Network {
   readonly host: LinkHost;
+  /** Looks up the host names that are dialled. */
+  readonly lookup?: Lookup;
   dial(address: TcpAddress, handlers: SocketHandlers): Socket;
   /** Resolves a host name to all its addresses. Without this method, `listen` receives host names unresolved. */
   resolve?(address: TcpAddress, done: (hosts: readonly string[] | TransportFailure) => void): void;

@@ -1,10 +1,11 @@
 import { Buffer } from 'node:buffer';
-import { lookup } from 'node:dns';
+import dns from 'node:dns';
 import { createConnection, createServer, type Server, type Socket as NodeSocket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import zlib from 'node:zlib';
 import type { Crc32, TransportFailure } from '@quorate/interface';
-import { formatTcpUrl, listenFailure, resolveWith, type Listener, type TcpAddress } from '@quorate/links';
+import { formatTcpUrl, listenFailure, resolveWith, type Listener, type Lookup, type TcpAddress } from '@quorate/links';
+import { dialOptions } from './dial-options.ts';
 import { freeChunk } from './free-chunk.ts';
 import type { Network, Socket, SocketHandlers } from './network.ts';
 import { acceptTls, type AcceptTlsOptions } from './tls/accept-tls.ts';
@@ -14,15 +15,19 @@ import { credentialsOf, dialTls, tlsProblemOf } from './tls/secure-socket.ts';
 // How long a graceful close may take before the socket is destroyed.
 const lingerMs = 1_000;
 const noBytes = new Uint8Array(0);
+// Like Node's own sockets, this follows a program that replaces `dns.lookup`.
+const lookup: Lookup = (name, options, done) => dns.lookup(name, options, done);
 
 /** Node's sockets, timers, random numbers and checksums. With `tls`, all connections are encrypted. */
 export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>, crc32: Crc32 = zlib.crc32): Network {
   return {
     dial(address, handlers) {
-      const socket = tls === undefined ? createConnection({ ...address, noDelay: true }) : dialTls(address, tls.certificates);
+      const socket =
+        tls === undefined ? createConnection({ ...dialOptions(address), noDelay: true }) : dialTls(address, tls.certificates);
       socket.once(tls === undefined ? 'connect' : 'secureConnect', () => handlers.opened());
       return wrap(socket, formatTcpUrl(address), () => handlers, tls?.certificates);
     },
+    lookup,
     resolve: resolveWith(lookup),
     listen(address, accept, done, trouble) {
       const server = createServer({ noDelay: true }, (socket) => {

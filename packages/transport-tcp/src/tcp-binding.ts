@@ -7,6 +7,7 @@ export function tcpBinding(network: Network, options: LinkOptions): Binding {
   const wireOf = (connection: Connection): StreamWire => new StreamWire(connection, network.host, options.maxFrameBytes);
   return {
     host: network.host,
+    lookup: network.lookup,
     dial(address, connection) {
       const wire = wireOf(connection);
       wire.socket = network.dial(address, wire);

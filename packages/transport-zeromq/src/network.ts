@@ -1,5 +1,5 @@
 import type { CertificateCredentials, TransportFailure } from '@quorate/interface';
-import type { LinkHost, Listener, TcpAddress } from '@quorate/links';
+import type { LinkHost, Listener, Lookup, TcpAddress } from '@quorate/links';
 
 /**
  * The ZeroMQ sockets that links need. The folder `sockets` implements them, and tests use fakes. Callbacks are always
@@ -7,6 +7,8 @@ import type { LinkHost, Listener, TcpAddress } from '@quorate/links';
  */
 export interface Network {
   readonly host: LinkHost;
+  /** Looks up the host names that are dialled. */
+  readonly lookup?: Lookup;
   /** Opens a DEALER with one connection, which does not reconnect by itself. */
   dial(address: TcpAddress, handlers: SocketHandlers): Socket;
   /** Resolves a host name to all its addresses. Without this method, `listen` receives host names unresolved. */

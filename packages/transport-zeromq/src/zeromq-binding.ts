@@ -7,6 +7,7 @@ import type { Network, Socket } from './network.ts';
 /** Creates links over the sockets of one transport: it accepts connections, and keeps those that still have to receive a last frame. */
 export class ZeromqBinding implements Binding, WireOwner {
   readonly host: LinkHost;
+  readonly lookup: Binding['lookup'];
   private readonly network: Network;
   private readonly options: LinkOptions;
   private readonly leaving = new Set<MessageWire>();
@@ -14,6 +15,7 @@ export class ZeromqBinding implements Binding, WireOwner {
 
   constructor(network: Network, options: LinkOptions) {
     this.host = network.host;
+    this.lookup = network.lookup;
     this.network = network;
     this.options = options;
   }

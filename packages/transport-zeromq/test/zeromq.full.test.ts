@@ -79,19 +79,15 @@ test.each([
   expect(await new Promise((resolve) => transport.start(recorder(1), resolve))).toMatchObject({ code });
 });
 
-test('names a peer whose name is unknown, and one that does not speak ZeroMQ', async () => {
+test('names a peer that does not speak ZeroMQ', async () => {
   const server = createServer((socket) => void socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   const port = address !== null && typeof address === 'object' ? address.port : 0;
   const two = await start(recorder(2), { listen: [], connectTimeoutMs: 1_000 });
-  two.transport.setPeers([
-    { id: 1, urls: ['tcp://nobody.invalid:1'] },
-    { id: 3, urls: [`tcp://127.0.0.1:${port}`] },
-  ]);
-  await until(() => two.seen.troubles.length >= 2);
-  expect(two.seen.troubles.toSorted()).toEqual([
-    expect.stringMatching(/^E_UNREACHABLE: no connection \((ENOTFOUND|EAI_AGAIN)\)/) as string,
+  two.transport.setPeers([{ id: 3, urls: [`tcp://127.0.0.1:${port}`] }]);
+  await until(() => two.seen.troubles.length > 0);
+  expect(two.seen.troubles).toEqual([
     expect.stringMatching(
       /^E_UNREACHABLE: no connection \(the other end does not speak ZeroMQ, or requires CURVE\)\. Give all members the same transport/,
     ) as string,

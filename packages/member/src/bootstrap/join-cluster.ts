@@ -1,7 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, isFailure, parseFrame } from '@quorate/interface';
 import type { Failure, Hello, LinkId, MemberId, Transport, TransportHandlers } from '@quorate/interface';
-import { advice, scaledWaitMs } from '@quorate/interface/internal';
+import { advice, scaledWaitMs, splitCode } from '@quorate/interface/internal';
 import { isHistoryId } from '@quorate/replica/internal';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 
@@ -16,6 +16,8 @@ type JoinRequest = IdentityRequest & { readonly directory: string | undefined };
  */
 const timeoutMs = 5000;
 const retryMs = 200;
+/** How often that time is granted again while a lookup is in progress. Each dead name server costs a lookup several seconds. */
+const maxExtensions = 11;
 
 /** Asks the running members for the cluster id, and for the member id that was assigned to this member's peer URLs. */
 export async function joinCluster(
@@ -30,6 +32,7 @@ export async function joinCluster(
   let answered: string | undefined;
   const hellos = new Map<MemberId, Hello>();
   const peers = new Map<LinkId, MemberId>();
+  const lookingUp = new Set<MemberId | undefined>();
   const { host } = request;
   const timers: { cancel(): void }[] = [];
   const after = (delayMs: number, run: () => void): void => void timers.push(host.at(host.monotonicMs() + delayMs, run));
@@ -41,7 +44,11 @@ export async function joinCluster(
       // A member answers only once per link, so the link is closed to ask again.
       return after(retryMs, () => transport.closeLink(link, 'asking again'));
     };
-    const onTrouble = (_peer: unknown, text: string): void => void (trouble = text);
+    const onTrouble = (peer: MemberId | undefined, text: string): void => {
+      trouble = text;
+      if (splitCode(text).code === 'E_LOOKUP_SLOW') lookingUp.add(peer);
+      else lookingUp.delete(peer);
+    };
     const linkUp = (peer: MemberId, link: LinkId): void => void peers.set(link, peer);
     const handlers = {
       ...clientHandlers(request, resolve, (hello) => void hellos.set(hello.member, hello)),
@@ -53,9 +60,12 @@ export async function joinCluster(
       if (problem === undefined) transport.setPeers(others.map(({ peerUrls }, i) => ({ id: i + 1, urls: peerUrls })));
       else resolve(failure(problem.code, problem.text, 78));
     });
-    after(scaledWaitMs(timeoutMs, request.electionTimeoutMs), () =>
-      resolve(cannotJoin(request, answered ?? `${advice.nobodyReached.operator} (${trouble})`)),
-    );
+    const wait = (extensions: number): void =>
+      after(scaledWaitMs(timeoutMs, request.electionTimeoutMs), () => {
+        if (answered === undefined && lookingUp.size > 0 && extensions > 0) wait(extensions - 1);
+        else resolve(cannotJoin(request, answered ?? `${advice.nobodyReached.operator} (${trouble})`));
+      });
+    wait(maxExtensions);
   });
   await new Promise<void>((resolve) => transport.close(resolve));
   for (const timer of timers) timer.cancel();

@@ -7,7 +7,7 @@ import { emitWarning } from './emit-warning.ts';
 const quietMs = 60_000;
 const maxKinds = 1024;
 /** These warnings are normal while members start and stop, so they are passed on only if they recur. So is a blocked event loop. */
-const passing = new Set(['E_UNREACHABLE', 'E_CONNECTION', 'E_NOT_MEMBER']);
+const passing = new Set(['E_UNREACHABLE', 'E_LOOKUP_FAILED', 'E_LOOKUP_SLOW', 'E_CONNECTION', 'E_NOT_MEMBER']);
 /** The links of a member that shuts down or was removed are refused. Its removal is reported as its failure. */
 const harmless = new Set(['E_STOPPED', 'E_REMOVED']);
 /** A timer that is less late is common on a busy machine, and causes no election at the default timeouts. */

@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { checkServerIdentity, connect, type TLSSocket } from 'node:tls';
 import type { CertificateCredentials } from '@quorate/interface';
 import { parseTcpUrl, type TcpAddress } from '@quorate/links';
+import { dialOptions } from '../dial-options.ts';
 import type { Certificates } from './certificates.ts';
 import { handshakeProblem } from './handshake-problem.ts';
 import { acceptedCertificate, certificateUser, checkCertificate, namesHost } from './peer-certificate.ts';
@@ -10,16 +11,15 @@ import { acceptedCertificate, certificateUser, checkCertificate, namesHost } fro
  * Dials a listener, whose certificate has to be trusted and valid for the dialled host. Allowed names and revocations apply here as they do
  * at a listener, because a link carries the messages of both ends, whichever has dialled.
  */
-export function dialTls({ host, port }: TcpAddress, certificates: Certificates): TLSSocket {
+export function dialTls(address: TcpAddress, certificates: Certificates): TLSSocket {
   const { context: secureContext, revocations } = certificates.current();
   const refusal = (): Error | undefined => {
     const refused = checkCertificate(socket, certificates.files, revocations);
     return refused && Object.assign(new Error(handshakeProblem(refused.code, refused.commonName)), refused);
   };
   const socket = connect({
-    host,
-    port,
-    ...(isIP(host) === 0 && { servername: host }),
+    ...dialOptions(address),
+    ...(isIP(address.host) === 0 && { servername: address.host }),
     secureContext,
     rejectUnauthorized: true,
     checkServerIdentity: (name, certificate) => checkServerIdentity(name, certificate) ?? refusal(),

@@ -1,4 +1,3 @@
-import { lookup } from 'node:dns';
 import type { CertificateCredentials } from '@quorate/interface';
 import { formatTcpUrl, type TcpAddress } from '@quorate/links';
 import type { Dealer, Observer } from 'zeromq';
@@ -36,13 +35,9 @@ export class DialledSocket implements Socket {
       this.credentials = expected.credentials;
       this.curve = { ...keys.own(), curveServerKey: z85(expected.publicKey) };
     }
-    // Resolve the name here. ZeroMQ would block its I/O thread while resolving, and would try only one address.
-    lookup(address.host, { all: true }, (error, found) => {
-      const hosts = (found ?? []).map((one) => one.address);
-      const share = { ...limits, connectMs: Math.ceil(limits.handshakeMs / Math.max(hosts.length, 1)) };
-      if (!error) this.tryNext(hosts, address.port, share);
-      else this.finish(codeOf(error));
-    });
+    // ZeroMQ gets no name, because it would block its I/O thread while resolving, and would try only one address.
+    const hosts = address.resolved ?? [address.host];
+    this.tryNext(hosts, address.port, { ...limits, connectMs: Math.ceil(limits.handshakeMs / hosts.length) });
   }
 
   send(message: Uint8Array): void {

@@ -1,16 +1,20 @@
-import { lookup } from 'node:dns';
+import dns from 'node:dns';
 import zlib from 'node:zlib';
 import type { Crc32 } from '@quorate/interface';
-import { resolveWith } from '@quorate/links';
+import { resolveWith, type Lookup } from '@quorate/links';
 import type { Network } from '../network.ts';
 import type { SocketOptions } from './dealer.ts';
 import { DialledSocket } from './dialled-socket.ts';
 import { openPort } from './open-port.ts';
 
+// Like Node's own sockets, this follows a program that replaces `dns.lookup`.
+const lookup: Lookup = (name, options, done) => dns.lookup(name, options, done);
+
 /** ZeroMQ's sockets, timers, random numbers and checksums. Only this folder of the package uses them. */
 export function zmqSockets(options: SocketOptions, crc32: Crc32 = zlib.crc32): Network {
   return {
     dial: (address, handlers) => new DialledSocket(address, options, handlers),
+    lookup,
     resolve: resolveWith(lookup),
     listen: (address, handlers, done) => openPort(address, { options, handlers }, done),
     host: {
