@@ -11,4 +11,5 @@ export {
   machines,
   scenarioProblem,
   settings as scenarioSettings,
+  throttledRate,
 } from './scenario/scenario.ts';

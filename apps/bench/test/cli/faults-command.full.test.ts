@@ -44,6 +44,8 @@ test('runs the sound systems of a config, names the others, and renders the save
 test.each([
   ['--faults stars', 'Did you mean star?'],
   ['--workload pot', 'Did you mean put?'],
+  ['--real tpc', 'Valid values: tcp, zeromq'],
+  ['--real tcp --workload put', 'Leave out --workload or --real'],
   ['--keys 5', 'Give --workload put'],
   ['--faults bridge --members 3', 'needs 4 members'],
   ['--leader Tokyo', '--round-trips FILE'],

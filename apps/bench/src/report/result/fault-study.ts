@@ -48,6 +48,8 @@ export interface FaultSystem {
 export interface Terms {
   readonly members: number;
   readonly electionTimeoutMs: number;
+  /** The timeout that the system was given, if its core has chosen another. */
+  readonly givenTimeoutMs?: number;
   readonly toleranceMs: number | undefined;
 }
 
@@ -73,6 +75,13 @@ export interface FaultCell {
   /** The trace hash of that run, which the playground shows too if it has the same load and network. */
   readonly traceHash: string;
   readonly timeline?: Timeline | undefined;
+  /** The runs of `--real`. */
+  readonly real?: readonly RealFigures[];
+}
+
+/** The figures of one run of real processes. */
+export interface RealFigures extends Pick<FaultFigures, 'availability' | 'pauseMs' | 'elections'> {
+  readonly transport: string;
 }
 
 /** The course of one run. Times count from the beginning of the fault. */

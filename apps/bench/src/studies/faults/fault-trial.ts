@@ -59,7 +59,8 @@ export async function faultTrial({ system, steps, members, distance, load, setti
   const requests = Math.min(scenario.requests, scenarioSettings.requests.max);
   const link = formatLink({ scenario: { ...scenario, requests, delay: delayMs }, atMs: fromMs });
   const terms = { members, electionTimeoutMs: parts.core.electionTimeoutMs ?? timers.electionTimeoutMs, toleranceMs };
-  return { declared, terms, run: { figures, timeline, link, traceHash } };
+  const given = terms.electionTimeoutMs !== timers.electionTimeoutMs && { givenTimeoutMs: timers.electionTimeoutMs };
+  return { declared, terms: { ...terms, ...given }, run: { figures, timeline, link, traceHash } };
 }
 
 /** A member that is added later stands in the first leader's site. The base delay is that within a site. */

@@ -1,10 +1,12 @@
 import { usageExit } from '../../cli/exit-codes.ts';
 import { compareFlags, integer, list, studyFlags } from '../../cli/flag-tables.ts';
+import { transportNames } from '../../config/part-names.ts';
 import { defaultRate, faultStudyFormat } from '../../report/result/fault-study.ts';
 import type { FaultStudy } from '../../report/result/fault-study.ts';
 import { Refusal } from '../virtual/study.ts';
 import type { StudyRun, VirtualStudy } from '../virtual/study.ts';
 import { faultCases, ownCases } from './fault-cases.ts';
+import { withRealRuns } from './real/with-real-runs.ts';
 import { localPlayground, runFaults } from './run-faults.ts';
 import type { FaultExperiments } from './run-faults.ts';
 import type { FaultCase } from './fault-cases.ts';
@@ -69,6 +71,7 @@ export const faultsStudy: VirtualStudy<FaultStudy> = {
         placeholder: 'URL',
         help: 'the playground that the runs of the report link to',
       },
+      list('real', transportNames, 'also run the network faults on real processes, over these transports', ''),
       ...studyFlags,
     ],
     notes: [
@@ -77,6 +80,7 @@ export const faultsStudy: VirtualStudy<FaultStudy> = {
       '',
       'Example: quorate-bench faults --html faults.html',
       'Example: quorate-bench faults --config bench.mjs --faults star,packet-loss --seeds 30',
+      'Example: quorate-bench faults --faults star,needed-behind --real tcp,zeromq',
     ],
   },
   run: study,
@@ -90,7 +94,13 @@ async function study(run: StudyRun): Promise<FaultStudy> {
   refuseAny(listProblems(list('faults', Object.keys(cases), ''), names));
   const faults = names.map((name) => [name, cases[name] as FaultCase] as const);
   const clusters = clustersOf(run);
-  const load = loadOf(run);
+  const transports = given.has('real') ? (values.get('real') as readonly string[]) : [];
+  const conflict = ['workload', 'round-trips'].find((flag) => transports.length > 0 && given.has(flag));
+  if (conflict !== undefined)
+    refuseAny([`E_FLAG_CONFLICT: --real runs small writes at one round trip. Leave out --${conflict} or --real.`]);
+  if (transports.length > 0 && config?.workloads !== undefined)
+    trials.leftOut.push({ what: 'the workloads of the config', why: '--real runs small writes.' });
+  const load = loadOf(transports.length > 0 ? { ...run, config: undefined } : run);
   const settings = { ...settingsOf(run), ...(load && { workload: load.workload }) };
   const impossible = faults.filter(([, { minMembers = 0 }]) => clusters.every(({ members }) => members < minMembers));
   const needs = impossible.map(([name, { minMembers }]) => ({
@@ -99,7 +109,8 @@ async function study(run: StudyRun): Promise<FaultStudy> {
   }));
   if (given.has('faults')) refuseAny(needs.map(({ what, why }) => `E_FLAG_CONFLICT: the ${what} cannot run. ${why}`));
   trials.leftOut.push(...needs);
-  return runFaults(trials, { systems, clusters, faults, load, settings });
+  const predicted = await runFaults(trials, { systems, clusters, faults, load, settings });
+  return transports.length === 0 ? predicted : withRealRuns(trials, predicted, { systems, faults, transports });
 }
 
 function refuseAny(problems: readonly string[]): void {

@@ -23,8 +23,8 @@ export type TrialRequests<Plan, Answer> = Record<TrialKind, { readonly plan: Pla
 export class Trials {
   /** The faulty systems. A study may add what else it leaves out. */
   readonly leftOut: NotMeasured[] = [];
-  private readonly run: Pick<BenchRun, 'children' | 'progress'>;
-  private readonly hangMs: number;
+  readonly run: Pick<BenchRun, 'children' | 'progress'>;
+  readonly hangMs: number;
 
   constructor(run: Pick<BenchRun, 'children' | 'progress'>, hangMs: number) {
     this.run = run;
