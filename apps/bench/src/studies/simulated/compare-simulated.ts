@@ -203,7 +203,8 @@ function* remainders(seed: number): Comparison<readonly RemainderRow[]> {
   const rows: RemainderRow[] = [];
   for (const remainder of ['tail', 'lag'] as const) {
     for (const variant of plainVariants) {
-      for (const bytes of [0, 16_000, 64_000, 256_000]) {
+      // A leader that gets no answers sends only its first window of 256 KiB, so a tail must fit into that.
+      for (const bytes of [0, 16_000, 64_000, 240_000]) {
         yield `a ${remainder} of ${bytes} bytes in ${nameOf(variant)}`;
         rows.push({ ...labelOf(variant), remainder, bytes, ...measureTail(variant, remainder, bytes, seed) });
       }
