@@ -9,7 +9,7 @@ import {
 import type { ReadChoice, ReadLevel } from '@quorate/interface';
 import { checkCommandId } from '@quorate/interface/internal';
 import { NativeClient } from './native-client.ts';
-import type { ClientStatus } from './native-client.ts';
+import type { ClientStatus } from './client-status.ts';
 import type { Done, Operation } from './operation.ts';
 import { resolveClientOptions } from './options.ts';
 import type { ClientOptions } from './options.ts';

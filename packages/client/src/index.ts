@@ -9,7 +9,7 @@
 export { createClient } from './client.ts';
 export { ConsensusError } from '@quorate/interface';
 export type { CallOptions, CancelSignal, Client, ExecuteOptions, ReadOptions } from './client.ts';
-export type { ClientStatus } from './native-client.ts';
+export type { ClientStatus } from './client-status.ts';
 export type { Done } from './operation.ts';
 export { defaultClientOptions } from './options.ts';
 export type { ClientOptions } from './options.ts';

@@ -1,12 +1,4 @@
-import type {
-  ClientLoggedIn,
-  ClientResults,
-  ConsensusErrorCode,
-  ReadChoice,
-  RuntimeMessage,
-  SessionOpened,
-} from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import type { ClientLoggedIn, ClientResults, ReadChoice, RuntimeMessage, SessionOpened } from '@quorate/interface';
 import { Alarm } from './alarm.ts';
 import { answersOf, isRetryable } from './answer.ts';
 import { CommandWindow } from './command-window.ts';
@@ -18,22 +10,10 @@ import type { Done, Operation, Reason } from './operation.ts';
 import { CallbackQueue } from './callback-queue.ts';
 import type { ResolvedClientOptions } from './options.ts';
 import { QueryWindow } from './query-window.ts';
+import type { ClientStatus } from './client-status.ts';
+import { fatalReason, reasonOf } from './reasons.ts';
 import { bodiesOf, commandsMessage, queriesMessage } from './requests.ts';
 import { firstIdNumber, IdWindow, takesNoIds } from './id-window.ts';
-
-/** The status of a client. */
-export interface ClientStatus {
-  readonly connected: boolean;
-  readonly endpoint: string;
-  /** The id of the replicated session, or 0 if there is none. */
-  readonly session: number;
-  readonly pending: number;
-  readonly inFlight: number;
-  /** The number of sessions opened so far. `linksLost` and `malformed` count lost links and malformed frames in the same way. */
-  readonly sessionsOpened: number;
-  readonly linksLost: number;
-  readonly malformed: number;
-}
 
 /**
  * After this much idle time, the client opens a new session. The cluster drops sessions that are idle for an hour. A new session
@@ -440,12 +420,3 @@ export class NativeClient {
 const failoverCodes: ReadonlySet<string> = new Set(['E_STOPPED', 'E_NO_LEADER']);
 
 const always = (): boolean => true;
-
-function reasonOf(code: ConsensusErrorCode, text: string): Reason {
-  return { code, text, leader: undefined };
-}
-
-function fatalReason(refusal: string): Reason {
-  const { code, text } = splitCode(refusal);
-  return reasonOf(code === 'E_CLUSTER_ID' || code === 'E_VERSION' ? code : 'E_UNAVAILABLE', text);
-}

@@ -9,7 +9,8 @@ import { CallerCommands } from './commands/caller-commands.ts';
 import { DrainingLink } from './commands/draining-link.ts';
 import { ForwardedBatches } from './commands/forwarded-batches.ts';
 import { Forwarding } from './commands/forwarding.ts';
-import { createWaiters, Proposals } from './commands/proposals.ts';
+import { Proposals } from './commands/proposals.ts';
+import { Waiters } from './commands/waiters.ts';
 import { TenureManager } from './commands/tenure-manager.ts';
 import { Components } from './components.ts';
 import { ControlPlane } from './control-plane.ts';
@@ -136,6 +137,9 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   return parts;
 }
 
+/** The initial size of the ring of waiters on a node, where most replicas are idle. */
+const smallWaiters = 8;
+
 /** Creates the components that commands and reads pass through. */
 function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M>) {
   const linkedPeers = (): readonly MemberId[] => links.peers();
@@ -146,7 +150,7 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
     linkedPeers,
     transferLeadership: (now) => later().membership.leadership.transfers.start(0, now) === undefined,
   });
-  const waiters = createWaiters(member);
+  const waiters = new Waiters(options.limits.inFlightCommands, member.deliver, member.share && smallWaiters);
   const applied = options.compareStatesEvery > 0 ? (ordinal: number) => later().comparison.applied(ordinal) : undefined;
   const apply: Apply<M> = new Apply(member, waiters, {
     applied,

@@ -72,6 +72,9 @@ export class PacedTransport implements Transport {
       get hello() {
         return handlers.hello;
       },
+      set hello(hello) {
+        Object.assign(handlers, { hello });
+      },
       self: handlers.self,
       admit: (hello, credentials) => handlers.admit(hello, credentials),
       linkUp: (peer, link, kind) => {

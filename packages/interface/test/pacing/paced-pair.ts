@@ -12,14 +12,7 @@ export function pacedPair(options: Partial<PacingOptions> = {}, startMs = 0) {
   function end(other: () => { handlers: TransportHandlers }, readMs: (ms: number) => number) {
     let freeMs = 0;
     const unflushed: Uint8Array[] = [];
-    const seen = {
-      handlers: undefined as unknown as TransportHandlers,
-      wire: [] as Uint8Array[],
-      frames: [] as { atMs: number; frame: Uint8Array }[],
-      progress: [] as { atMs: number; kind: string }[],
-      closed: [] as string[],
-      warnings: [] as string[],
-    };
+    const seen = newRecord();
     const inner: Transport = {
       delivery: 'fifo',
       start: (handlers) => (seen.handlers = handlers).linkUp(2, 1, 'member'),
@@ -44,14 +37,10 @@ export function pacedPair(options: Partial<PacingOptions> = {}, startMs = 0) {
       understands: () => true,
       ...options,
     });
-    const handlers: Partial<TransportHandlers> = {
-      linkUp() {},
-      drained() {},
-      frame: (_link, frame) => seen.frames.push({ atMs: nowMs, frame }),
-      progress: (_link, kind) => seen.progress.push({ atMs: nowMs, kind }),
-      trouble: (_peer, text) => seen.warnings.push(text),
-    };
-    transport.start(handlers as TransportHandlers, () => {});
+    transport.start(
+      recorder(seen, () => nowMs),
+      () => {},
+    );
     function send(lane: Lane, ...chunks: Uint8Array[]): boolean {
       const isOpen = transport.send(1, lane, chunks);
       transport.flush();
@@ -80,4 +69,26 @@ export function pacedPair(options: Partial<PacingOptions> = {}, startMs = 0) {
     (ms) => ms,
   );
   return { path, near, far, run, now: () => nowMs };
+}
+
+function newRecord() {
+  return {
+    handlers: undefined as unknown as TransportHandlers,
+    wire: [] as Uint8Array[],
+    frames: [] as { atMs: number; frame: Uint8Array }[],
+    progress: [] as { atMs: number; kind: string }[],
+    closed: [] as string[],
+    warnings: [] as string[],
+  };
+}
+
+function recorder(seen: ReturnType<typeof newRecord>, now: () => number) {
+  const handlers: Partial<TransportHandlers> = {
+    linkUp() {},
+    drained() {},
+    frame: (_link, frame) => seen.frames.push({ atMs: now(), frame }),
+    progress: (_link, kind) => seen.progress.push({ atMs: now(), kind }),
+    trouble: (_peer, text) => seen.warnings.push(text),
+  };
+  return handlers as TransportHandlers;
 }

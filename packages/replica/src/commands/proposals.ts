@@ -21,7 +21,6 @@ import {
 } from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
 import type { FailedPrepare } from './forwarding.ts';
-import type { Member } from '../member.ts';
 import { commandOverheadBytes } from '../memory/memory-gate.ts';
 import { OpenRuns } from './open-runs.ts';
 import type { OpenRun } from './open-runs.ts';
@@ -33,7 +32,7 @@ import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
 import { flagsOf } from './submission.ts';
 import type { Submission } from './submission.ts';
-import { waiterFlags, Waiters, waiterStates } from './waiters.ts';
+import { waiterFlags, type Waiters, waiterStates } from './waiters.ts';
 
 /** The components of the member that `Proposals` uses. */
 export interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt'> {
@@ -44,15 +43,10 @@ export interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt'> {
   readonly engineWatch: Pick<EngineWatch<M>, 'preloaded'> | undefined;
 }
 
-/** The initial sizes of the slab and of the ring of waiters on a node, where most replicas are idle. */
-const small = { slabBytes: 1024, waiters: 8 };
+/** The initial size of the slab on a node, where most replicas are idle. */
+const smallSlabBytes = 1024;
 
 const memoryRetryMs = 2;
-
-/** Creates the ring of unanswered commands, which `Proposals` fills and `Apply` answers. */
-export function createWaiters<M>({ options, deliver, share }: Member<M>): Waiters {
-  return new Waiters(options.limits.inFlightCommands, deliver, share && small.waiters);
-}
 
 /**
  * Tracks the commands of this member's callers from `submit` to the reply. The commands of one turn form a batch, which a leader
@@ -86,7 +80,7 @@ export class Proposals<M> {
 
   constructor(parts: ProposalParts<M>) {
     this.parts = parts;
-    this.slab = new CommandSlab(parts.member.share && small.slabBytes);
+    this.slab = new CommandSlab(parts.member.share && smallSlabBytes);
     this.waiters = parts.waiters;
     const patches = applicationOf(parts.member.options.stateMachine)?.patches;
     this.patches = patches?.areMade === true ? new PatchProposals(parts, patches) : undefined;
@@ -98,7 +92,7 @@ export class Proposals<M> {
   /** Frees the buffers that have grown with the load, and lets go of the last commands. Called between batches. */
   trim(): void {
     const { member, forwarding } = this.parts;
-    this.slab = new CommandSlab(small.slabBytes);
+    this.slab = new CommandSlab(smallSlabBytes);
     this.stamper = new EnvelopeStamper();
     this.builder = new RunBuilder(member.options.host.crc32);
     this.batch = new SequenceList();

@@ -14,10 +14,9 @@ import { IncarnationGossip } from '../incarnations/incarnation-gossip.ts';
 import type { Member } from '../member.ts';
 import { messageKind } from './message-kind.ts';
 import { Outbox } from './outbox.ts';
-import { saturatedAt } from './pacing.ts';
 import type { LinkStatus, LinkProblem } from '../replica-status.ts';
 import { isAnsweredBySuccessor } from '../membership/same-address.ts';
-import { advanceEra, attach, newMemberLink } from './member-link.ts';
+import { advanceEra, attach, linkStatus, newMemberLink } from './member-link.ts';
 import type { LinkListener, MemberLink } from './member-link.ts';
 import { readRefusal } from './refusal-fields.ts';
 
@@ -121,7 +120,7 @@ export class Links<M> {
       frame: receive,
       progress: (link, progress) => {
         // A quiescent core has no timeouts, and a node may have thousands of them behind one slow link.
-        if (!this.watch.isQuiescent || progress === 'bulk') member.post(() => this.progress(link, progress));
+        if (!this.watch.isQuiescent || progress === 'bulk') member.post(() => this.progress(this.byLink.get(link), progress));
       },
       drained: () => {},
       trouble: (peer, text) => this.onWarning(peer, text),
@@ -304,12 +303,11 @@ export class Links<M> {
     this.end(link, 'E_DECODE: a malformed frame. Upgrade the older member. The link is closed and will reconnect.');
   }
 
-  private progress(link: LinkId, progress: LinkProgress): void {
-    const state = this.byLink.get(link);
+  private progress(state: MemberLink | undefined, progress: LinkProgress): void {
     if (state?.up !== true) return;
     if (progress === 'delayed') this.watch.onFrame(state.peer);
     if (state.isAttached) this.member.progress(state.peer, progress);
-    this.listener().progress(link, progress);
+    this.listener().progress(state.link, progress);
   }
 
   private take(state: MemberLink, bytes: Uint8Array): boolean {
@@ -433,18 +431,6 @@ export class Links<M> {
   }
 
   status(): readonly LinkStatus[] {
-    const { transport } = this.member.options;
-    return [...this.byLink.values()]
-      .filter(({ up }) => up)
-      .map(({ link, peer }) => {
-        const status = {
-          peer,
-          kind: 'member',
-          queuedBytes: transport.queuedBytes(link),
-          gatedBytes: this.outbox.gatedBytes(link),
-        } as const;
-        const saturatedBytesPerSecond = saturatedAt(transport, link);
-        return saturatedBytesPerSecond === undefined ? status : { ...status, saturatedBytesPerSecond };
-      });
+    return [...this.byLink.values()].filter(({ up }) => up).map((state) => linkStatus(this.member, state, this.outbox));
   }
 }

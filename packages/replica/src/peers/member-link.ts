@@ -1,5 +1,8 @@
 import type { LinkId, LinkProgress, MemberId, RuntimeMessage } from '@quorate/interface';
 import type { Member } from '../member.ts';
+import type { LinkStatus } from '../replica-status.ts';
+import type { Outbox } from './outbox.ts';
+import { saturatedAt } from './pacing.ts';
 
 /** One link to another member. */
 export interface MemberLink {
@@ -47,4 +50,15 @@ export function advanceEra<M>(member: Member<M>, state: MemberLink, era: number)
   state.era = era;
   member.wakeControl();
   if (!state.isAttached) attach(member, state);
+}
+
+export function linkStatus<M>({ options: { transport } }: Member<M>, { link, peer }: MemberLink, outbox: Outbox): LinkStatus {
+  const status: LinkStatus = {
+    peer,
+    kind: 'member',
+    queuedBytes: transport.queuedBytes(link),
+    gatedBytes: outbox.gatedBytes(link),
+  };
+  const saturatedBytesPerSecond = saturatedAt(transport, link);
+  return saturatedBytesPerSecond === undefined ? status : { ...status, saturatedBytesPerSecond };
 }
