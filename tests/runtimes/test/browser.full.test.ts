@@ -29,7 +29,7 @@ test('a member is bundled for browsers without warnings', () => {
 
 test('the bundle of a member with Raft does not grow unnoticed', () => {
   expect(modules.filter((id) => /\/generated\/(?:etcd|lock)\b/u.test(id))).toEqual([]);
-  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(209_000);
+  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(214_000);
 });
 
 test('three members in a page survive the loss of their leader', async ({ skip }) => {

@@ -130,7 +130,7 @@ describe.each(protocols)('%s', (_, core) => {
     expectCounts(ten, { messages: 60, socketWrites: 42, syncs: 30, turns: 102 });
   });
 
-  test('a node takes as many for 64 writes into a space as for one', async () => {
+  test('a node takes about as many for 64 writes into a space as for one', async () => {
     const records = { account: { apply: (balance = 0, amount: number) => ({ record: balance + amount }) } };
     const { cluster, processes, perRound } = await start(core, (options, files) =>
       startNode({ ...options, records, storage: fileSharedStorage(files) }).then(({ node }) => node),
@@ -142,7 +142,8 @@ describe.each(protocols)('%s', (_, core) => {
     const leader = spaces.find((space) => space.ledRanges().length > 0) ?? expect.unreachable();
     for (const together of [1, 64])
       expectCounts(await perRound((i) => leader.execute(`k${i}`, 1), together), {
-        messages: 6,
+        // Each link adds an empty fragment per 16 KiB, and a receipt per 64 KiB.
+        messages: together === 1 ? 6 : 6.7,
         socketWrites: 6,
         syncs: 3,
         turns: 11,
