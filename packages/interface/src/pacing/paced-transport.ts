@@ -215,7 +215,7 @@ export class PacedTransport implements Transport {
     if (isFull) this.flushSoon();
     if (isDelayed) this.report(link, 'delayed', nowMs);
     if (isDelayed || (isFull && (bits & flags.bulk) === 0)) this.report(link, 'sending', nowMs);
-    if (saturation.note(stamp.bytes, nowMs, isFull && elapsedMs(stamp.sentMs, nowMs) >= noticeableMs))
+    if (saturation.note(stamp, nowMs, isFull && elapsedMs(stamp.sentMs, nowMs) >= noticeableMs))
       this.options.saturated?.(link.peer, saturation.bytesPerSecond(nowMs) ?? 0);
   }
 

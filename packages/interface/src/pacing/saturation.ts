@@ -1,6 +1,11 @@
+import { elapsedMs, type Stamp } from './format.ts';
+
 /** A link is saturated once frames have waited for so long, with no break of that length. */
 const lastingMs = 1500;
 const warnEveryMs = 60_000;
+/** On a saturated link, the bytes of one receipt take about 40 ms. Smaller amounts than `bunchBytes` may share a message of the transport. */
+const bunchMs = 10;
+const bunchBytes = 65_536;
 
 /** Notices that a link carries less than its owner sends, and measures how much the link does carry. */
 export class Saturation {
@@ -8,12 +13,18 @@ export class Saturation {
   private lastMs = Number.NEGATIVE_INFINITY;
   private warnedMs = Number.NEGATIVE_INFINITY;
   private bytes = 0;
+  private firstInFlight = 0;
+  private arrivedMs = 0;
 
   /** Notes a receipt. Returns true if a warning is due. */
-  note(bytes: number, nowMs: number, isBacklogged: boolean): boolean {
+  note({ bytes, inFlight, arrivedMs }: Stamp, nowMs: number, isBacklogged: boolean): boolean {
     this.bytes += bytes;
+    // Bytes that arrive in bunches, or a window that keeps doubling, have waited for a busy process and not for the link.
+    const isWide = bytes >= bunchBytes && (elapsedMs(this.arrivedMs, arrivedMs) < bunchMs || inFlight > 2 * this.firstInFlight);
+    if (bytes >= bunchBytes) this.arrivedMs = arrivedMs;
     if (!isBacklogged) return false;
-    if (nowMs - this.lastMs > lastingMs) {
+    if (isWide || nowMs - this.lastMs > lastingMs) {
+      this.firstInFlight = inFlight;
       this.sinceMs = nowMs;
       this.bytes = 0;
     } else if (nowMs - this.sinceMs > 4 * lastingMs) {

@@ -114,6 +114,18 @@ describe('the window', () => {
     expect(Math.max(...sizes)).toBeLessThan(4_000_000);
   });
 
+  test.each([
+    [{ readsEveryMs: 400 }, 0],
+    [{ bytesPerMs: 6000 }, 1],
+  ])('with %o gives %i warnings', (change, warnings) => {
+    const rates: number[] = [];
+    const { path, near, run } = pacedPair({ saturated: (_peer, rate) => rates.push(rate) });
+    Object.assign(path, change);
+    near.send('log', bytes(30 * megabyte));
+    run();
+    expect(rates).toHaveLength(warnings);
+  });
+
   test('gives the bulk lane a third of a contended link', () => {
     const { path, near, far, run } = pacedPair();
     path.bytesPerMs = 1000;

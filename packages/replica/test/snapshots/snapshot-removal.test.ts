@@ -31,7 +31,7 @@ class Scenario {
       now: () => this.nowMs,
       post: (task: () => void) => task(),
       roster: { config: { learners: [] } },
-      options: { stateMachine: {}, storage: { snapshots: files }, host, limits, snapshotCount: 10 },
+      options: { transport: {}, stateMachine: {}, storage: { snapshots: files }, host, limits, snapshotCount: 10 },
     } as unknown as Member<object>;
     this.snapshots = new Snapshots(
       member,
