@@ -7,6 +7,7 @@ import { lifecyclePlan } from '../../src/lifecycle/lifecycle-plan.ts';
 import type { ClusterSetup } from '../../src/lifecycle/cluster.ts';
 import { runLifecycle } from '../../src/lifecycle/run-lifecycle.ts';
 import { protocolNamed } from '../../src/protocols.ts';
+import { anySubjectOf, runPlan } from '../../src/subject.ts';
 import { FakeIo } from '../fixtures/fake-io.ts';
 import { inlineExecutor } from '../fixtures/inline-executor.ts';
 import { runLifecycleSeeds } from '../fixtures/lifecycle-seeds.ts';
@@ -103,11 +104,21 @@ test('a group moves to a repaired node while it has a replica on the predecessor
   expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [40_062], fileFaults)).toContain('second fault at new-id');
 });
 
-test.each([
-  ['is wiped after its damage was recorded', 'zab', 30_053, 'old data set aside'],
-  ['is damaged on another machine', 'multi-paxos', 30_075, 'fault: swap'],
-])('the checks follow a volume that %s', { timeout: 120_000 }, async (_, protocol, seed, mark) => {
-  expect(await runLifecycleSeeds(protocol, 'lifecycle-nodes', [seed], fileFaults)).toContain(mark);
+test('the checks follow a volume that is wiped after its damage was recorded', { timeout: 120_000 }, async () => {
+  const subject = anySubjectOf({ protocol: 'zab', workload: 'lifecycle-nodes' }, undefined);
+  // With these ids, both faults strike the volume of the same engine.
+  const nodeActions = [
+    { id: 7, atMs: 5000, kind: 'wipe at damage-recorded', forMs: 1 },
+    { id: 546_112, atMs: 6000, kind: 'flip', forMs: 1 },
+  ];
+  expect(await runPlan(subject, { ...subject.planOf(30_053, 30), nodeActions })).toMatchObject({
+    violations: [],
+    marks: { 'second fault at damage-recorded': 1, 'old data set aside': 1 },
+  });
+});
+
+test('the checks follow a volume that is damaged on another machine', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [30_075], fileFaults)).toContain('fault: swap');
 });
 
 describe('the command', { timeout: 120_000 }, () => {

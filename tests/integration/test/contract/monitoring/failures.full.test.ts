@@ -112,7 +112,8 @@ describe.skipIf(lacksPromtool /* comes with Prometheus */).each(services.filter(
       writeFileSync(`${member.plan.directory}.no-snapshots`, '');
       const history = [await scrape([member])];
       for (let i = 0; i < 12; i++) await eventually(write);
-      await expectAlerts([member], ['SnapshotsFailing'], { history });
+      // The count at which a snapshot is due is drawn at random, so the writes go on.
+      await expectAlerts([member], ['SnapshotsFailing'], { history, work: write });
       flipBit(member);
       await expectAlerts([member], ['DamageFound']);
     });
