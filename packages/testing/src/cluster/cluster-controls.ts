@@ -75,6 +75,7 @@ export class ClusterControls<Of extends Machine> {
   }
 
   find(chosen: Chosen): Of {
+    if (Array.isArray(chosen)) throw usage(`this call takes one ${this.#noun}, not a list. Call it once for each.`);
     const name = typeof chosen === 'string' ? chosen : chosen?.name;
     const found = this.all.find((machine) => machine.name === name);
     if (found !== undefined) return found;
@@ -129,6 +130,8 @@ export class ClusterControls<Of extends Machine> {
     if (typeof (links ?? {}) !== 'object' || Object.keys(links ?? {}).some((key) => !['from', 'to', 'shared'].includes(key)))
       throw usage(`throttle selects links with "from", "to" and "shared", as in { from: 'n1' }.`);
     const [from, to] = [links?.from, links?.to].map((chosen) => (chosen === undefined ? undefined : this.find(chosen).number));
+    if (from !== undefined && from === to) throw usage(`a ${this.#noun} has no link to itself. Remove "from" or "to".`);
+    if (typeof (links?.shared ?? false) !== 'boolean') throw usage('"shared" must be true or false.');
     if (links?.shared === true && to !== undefined)
       throw usage('all links of a sender share its uplink. Remove "to" or "shared".');
     this.#machines.throttle({ bytesPerMs: bytesPerSecond / 1000, from, to, shared: links?.shared });

@@ -61,6 +61,9 @@ test('a limit applies to the chosen links, until it is lifted', async () => {
   expect(await tenthsOfSecond()).toBe(2);
   cluster.throttle(Infinity, { from: leader, shared: true });
   expect(await tenthsOfSecond()).toBe(0);
+  expect(() => cluster.throttle(1, { from: ['n1'] as never })).toThrow('not a list');
+  expect(() => cluster.throttle(1, { from: leader, to: leader })).toThrow('no link to itself');
+  expect(() => cluster.throttle(1, { shared: 'no' as never })).toThrow('true or false');
   expect(() => cluster.throttle(0)).toThrow('above 0');
   expect(() => cluster.throttle(1, leader as never)).toThrow('selects links');
   expect(() => cluster.throttle(1, { to: leader, shared: true })).toThrow('Remove "to"');
