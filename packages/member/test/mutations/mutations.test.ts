@@ -1,3 +1,4 @@
+import { runtimeCodec } from '@quorate/codec-protobuf';
 import type { ConsensusError, CoreKind, Stamp } from '@quorate/interface';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { defineState, type MemberOf, type Output } from '../../src/index.ts';
@@ -156,6 +157,8 @@ it.each([
   expect([error.outcome, error.message, size, events]).toEqual(['not-applied', expect.stringContaining(text), 1, []]);
   const cause = { name: 'RangeError', message: 'too few', code: 'E_FEW', list: ['halfway'], big: '1', issues: [{ path: ['a'] }] };
   if (how === 'throws') expect(error.cause).toMatchObject(cause);
+  if (how === 'floods') expect(error).not.toHaveProperty('cause');
+  else expect((error.cause as Error).stack).not.toContain('run-mutation');
 });
 
 it('many large patches wait for each other', async () => {
@@ -164,4 +167,25 @@ it('many large patches wait for each other', async () => {
   const calls = times(20, 0).map(() => cluster.get('a').execute({ type: 'fill' } as never));
   expect(await cluster.world.run(Promise.all(calls))).toEqual(times(20, 1));
   expect(cluster.get('a').status().counters.voided).toBeGreaterThan(0);
+});
+
+it('a mutation gets the command from prepare, and an unknown type is refused', async () => {
+  const state = defineState({ ...base, mutations: { add: functions.add }, prepare: (command) => ({ ...command, item: 2 }) });
+  const cluster = await new Deployed({ state }, ['a']).start();
+  await cluster.send('a', { type: 'add', item: 1 });
+  await expect(cluster.send('a', draw)).rejects.toThrow('"draw" (allowed: add)');
+  expect(await cluster.states()).toEqual([{ list: [2] }]);
+});
+
+it('no patch is written while a member could not read it', async () => {
+  const cluster = new Deployed({ state: notes });
+  for (const name of ['a', 'b']) await cluster.open(name);
+  const transport = cluster.network.transport('memory://c');
+  const start = transport.start.bind(transport);
+  transport.start = (handlers, done) =>
+    start({ ...handlers, hello: runtimeCodec.encode({ ...runtimeCodec.decode(handlers.hello), features: undefined }) }, done);
+  await cluster.open('c', { transport });
+  await cluster.states();
+  await cluster.lead('a');
+  await expect(cluster.send('a', draw)).rejects.toMatchObject({ code: 'E_VERSION', outcome: 'not-applied' });
 });
