@@ -126,6 +126,15 @@ describe('the window', () => {
     expect(rates).toHaveLength(warnings);
   });
 
+  test('grows again after the route has become longer', () => {
+    const window = new SendWindow();
+    for (let i = 0; i < 30; i++) {
+      const [sentMs, delayMs, inFlight] = [1000 * i, i === 0 ? 1 : 500, window.bytes];
+      window.measure({ sentMs, arrivedMs: sentMs + delayMs, inFlight, bytes: inFlight / 4 }, sentMs + 2 * delayMs, true);
+    }
+    expect(window.bytes).toBeGreaterThan(100_000);
+  });
+
   test('gives the bulk lane a third of a contended link', () => {
     const { path, near, far, run } = pacedPair();
     path.bytesPerMs = 1000;
@@ -191,6 +200,12 @@ describe('a link is closed', () => {
     far.handlers.frame(1, bytes(1));
     run();
     expect([far.closed, far.warnings, far.frames]).toEqual([[expect.stringContaining(code)], far.closed, []]);
+  });
+
+  test('without an error if the link is already down', () => {
+    const { near } = pacedPair();
+    near.transport.closeLink(7, 'late');
+    expect(near.closed).toEqual(['late']);
   });
 
   test('if too much waits for a peer that confirms nothing', () => {
