@@ -12,6 +12,7 @@ const enoughSuccesses = 5;
 const convergenceMs = 30_000;
 /** The time within which every pending operation ends: its own timeout, plus the time that a client needs to find a member. */
 const clientMs = 12_000;
+const maxPauses = 3;
 const pollMs = 20;
 /** The pause before a majority of the disks is wiped, and how long the wiped members stay down. */
 const settlingMs = 3000;
@@ -93,9 +94,14 @@ function endChanges(scene: SimulationContext): boolean {
   for (const member of cluster.members) nemesis.supervisor.startIn(member, 0);
   if (runWhile(scene, world.time.nowMs + convergenceMs, () => !isAtRest())) return true;
   // With the small message limits of some plans, a new member cannot catch up and become a voter until the clients pause.
-  const pauseEndsMs = world.time.nowMs + clientMs;
-  for (const { process } of nemesis.clients) process.hold(pauseEndsMs);
-  if (world.runUntil(pauseEndsMs) && isAtRest()) return true;
+  // The pause is repeated while a download is under way, because chunks of 64 bytes can take longer than one pause.
+  const isPulling = ({ replica }: SimMember): boolean => replica?.status().snapshot.doing === 'pulling';
+  for (let pauses = 0, mayRepeat = true; mayRepeat && pauses < maxPauses; pauses++) {
+    mayRepeat = cluster.present.some(isPulling);
+    const pauseEndsMs = world.time.nowMs + clientMs;
+    for (const { process } of nemesis.clients) process.hold(pauseEndsMs);
+    if (world.runUntil(pauseEndsMs) && isAtRest()) return true;
+  }
   const { members, voters } = configs.newest;
   const goal = members.filter(({ id, becomes }) => becomes?.votes ?? voters.includes(id)).map(({ id }) => id);
   const involved = [...configs.committed.slice(-2).map(({ config }) => config), ...configs.open].flatMap((config) => [

@@ -288,3 +288,13 @@ test('a new leader that loses its catch-up source continues without it', () => {
   net.settle();
   expect([2, 3].map((id) => net.member(id).appliedIndex)).toEqual([4, 4]);
 });
+
+test('a candidate does not repeat its Prepare to a member whose promise is arriving', () => {
+  const lone = beginsAgain();
+  const asked = new Set<number>();
+  pass(lone, 3 * electionTimeoutMs, () => {
+    for (const { to } of lone.sent('prepare')) for (const id of to) asked.add(id);
+    lone.core.progress?.(2, 'log', lone.now);
+  });
+  expect([...asked]).toEqual([3]);
+});

@@ -37,6 +37,8 @@ export interface Receipt {
 export const emptyBank: Bank = { revision: 0, accounts: {}, recent: [] };
 export const openingBalance = 100;
 const maxRecent = 4;
+/** A refusal names the location of its error. That location differs in the bundle, where a seed would then not replay. */
+const stack = 'RangeError\n    at pay (bank.js:10:1)';
 
 /** Changes the bank, even if the payment is refused. Members run it on a draft, and the checker runs it on a plain copy. */
 export function pay(bank: Bank, payment: Payment): Receipt {
@@ -69,7 +71,7 @@ export function bankMachine(
       mutations: {
         pay(bank, { order }: { order: Order }, { wallMs }) {
           const receipt = pay(bank, { ...order, fee, draw: random(), atMs: wallMs });
-          if (receipt.isRefused) throw Object.assign(new RangeError('the payment was refused'), { receipt });
+          if (receipt.isRefused) throw Object.assign(new RangeError('the payment was refused'), { receipt, stack });
           return receipt;
         },
         // The event makes the patch as large as the command, and tells which command it stands for.
