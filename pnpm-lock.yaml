@@ -1126,6 +1126,9 @@ importers:
       '@quorate/storage-memory':
         specifier: workspace:^
         version: link:../storage-memory
+      '@quorate/transport-memory':
+        specifier: workspace:^
+        version: link:../transport-memory
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../transport-tcp

@@ -21,6 +21,7 @@ const superseded = 'E_SUPERSEDED: a link to a newer incarnation of the member re
 export class Endpoint implements Transport {
   readonly delivery = 'fifo' as const;
   readonly url: string | undefined;
+  readonly queueBytes: number;
   handlers: TransportHandlers | undefined;
   private readonly network: Network;
   private readonly links = new Map<LinkId, MemoryLink>();
@@ -29,9 +30,10 @@ export class Endpoint implements Transport {
   private readonly refused = new Set<string>();
   private closed = false;
 
-  constructor(network: Network, url: string | undefined) {
+  constructor(network: Network, url: string | undefined, queueBytes: number) {
     this.network = network;
     this.url = url;
+    this.queueBytes = queueBytes;
   }
 
   start(handlers: TransportHandlers, done: (failure?: TransportFailure) => void): void {

@@ -38,9 +38,9 @@ export class MemoryLink {
     const frame = frameOf(chunks, this.network.serialised);
     side.waiting.push(frame);
     side.queued += frame.length;
-    if (side.queued * 2 > this.network.queueBytes) side.aboveHalf = true;
-    if (side.queued <= this.network.queueBytes) return true;
-    const reason = `E_OVERFLOW: ${side.queued} bytes are queued (allowed ${this.network.queueBytes}). The other member reads too slowly; the link is closed and will reconnect.`;
+    if (side.queued * 2 > side.end.queueBytes) side.aboveHalf = true;
+    if (side.queued <= side.end.queueBytes) return true;
+    const reason = `E_OVERFLOW: ${side.queued} bytes are queued (allowed ${side.end.queueBytes}). The other member reads too slowly; the link is closed and will reconnect.`;
     const far = `closed by the other end: ${reason}`;
     if (side === this.sides[0]) this.end(reason, far);
     else this.end(far, reason);
@@ -61,7 +61,7 @@ export class MemoryLink {
     const [from, here] = this.sides[0].end === to ? [this.sides[1], this.sides[0]] : this.sides;
     from.queued -= frame.length;
     here.end.handlers?.frame(here.link, frame);
-    if (!from.aboveHalf || from.queued * 2 > this.network.queueBytes || this.over) return;
+    if (!from.aboveHalf || from.queued * 2 > from.end.queueBytes || this.over) return;
     from.aboveHalf = false;
     from.end.handlers?.drained(from.link);
   }

@@ -20,9 +20,9 @@ export interface MemoryNetworkOptions {
 export interface MemoryNetwork {
   /**
    * Creates a transport at `url`, which may be the URL of a closed transport. A transport without a URL can dial but cannot be
-   * dialled, like a native client.
+   * dialled, like a native client. `queueBytes` replaces the network's limit for what this transport sends.
    */
-  transport(url?: string): Transport;
+  transport(url?: string, options?: { readonly queueBytes?: number | undefined }): Transport;
   /** Ends the link between two URLs and prevents new ones. */
   cut(a: string, b: string): void;
   /** Allows links between two URLs again. */
@@ -62,7 +62,7 @@ export type Delivery =
 /** The network's transports, the pairs of URLs that are cut off from each other, and the frames in flight. */
 export class Network implements MemoryNetwork {
   readonly serialised: boolean;
-  readonly queueBytes: number;
+  private readonly queueBytes: number;
   private readonly host: Pick<Host, 'endOfTurn'>;
   private readonly ends = new Map<string, Endpoint>();
   private readonly cuts = new Set<string>();
@@ -78,8 +78,9 @@ export class Network implements MemoryNetwork {
     this.queueBytes = options.queueBytes;
   }
 
-  transport(url?: string): Transport {
-    return new Endpoint(this, url);
+  transport(url?: string, options?: { readonly queueBytes?: number | undefined }): Transport {
+    const { queueBytes } = resolveOptions(table, { host: this.host, queueBytes: options?.queueBytes ?? this.queueBytes });
+    return new Endpoint(this, url, queueBytes);
   }
 
   cut(a: string, b: string): void {

@@ -14,10 +14,10 @@ interface End extends TransportHandlers {
   refusal: string | undefined;
 }
 
-function endAt(network: MemoryNetwork, self: number): End {
+function endAt(network: MemoryNetwork, self: number, queueBytes?: number): End {
   const calls: string[] = [];
   const end: End = {
-    transport: network.transport(`memory://${self}`),
+    transport: network.transport(`memory://${self}`, { queueBytes }),
     calls,
     frames: [],
     link: 0,
@@ -109,4 +109,13 @@ test('a transport is started only once', () => {
   const end = endAt(memoryNetwork({ host: { endOfTurn: () => undefined } }), 1);
   end.transport.close(() => undefined);
   expect(() => end.transport.start(end, () => undefined)).toThrow(/^E_USAGE: this transport has been used/u);
+});
+
+test('a transport may have its own limit for what it queues', () => {
+  const host = turns();
+  const network = memoryNetwork({ host, queueBytes: 10 });
+  const [one, two] = [endAt(network, 1, 100), endAt(network, 2)];
+  two.transport.setPeers([{ id: 1, urls: ['memory://1'] }]);
+  host.run();
+  expect([one, two].map(({ transport, link }) => transport.send(link, 'log', [new Uint8Array(50)]))).toEqual([true, false]);
 });

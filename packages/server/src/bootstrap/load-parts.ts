@@ -28,13 +28,15 @@ const transports = {
       ...options,
       crc32: nodeHost().crc32,
     }),
+  memory: async ({ listen, queueBytes }: TransportOptions) =>
+    (await import('./process-network.ts')).processNetwork.transport(listen[0], { queueBytes }),
 } as const satisfies Record<TransportName, unknown>;
 
 /** The values that `--storage` accepts. */
 export const storageNames: readonly StorageName[] = ['file', 'memory'];
 
 export type ProtocolName = 'raft' | 'multi-paxos' | 'zab';
-export type TransportName = 'tcp' | 'zeromq';
+export type TransportName = 'tcp' | 'zeromq' | 'memory';
 export type StorageName = 'file' | 'memory';
 
 /** The values that `--transport` accepts. */

@@ -55,7 +55,11 @@ export async function peerPartsOf(options: PartOptions, host: Host): Promise<{ p
 export function partsMemberOf(options: PartOptions): PartsMember {
   const { name, listenUrl, directory = `./${name}.quorate`, onEvent } = options;
   const { own, urlRules } = clusterOf(options);
-  const [url = ''] = listenUrl === undefined ? own.peerUrls : [peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules)];
+  // In memory, nothing forwards the URL that the others dial to another one.
+  const [url = ''] =
+    listenUrl === undefined || options.transport === 'memory'
+      ? own.peerUrls
+      : [peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules)];
   const electionTimeoutMs = (options.core === undefined ? undefined : options.electionTimeoutMs) ?? 1000;
   const report = (text: string): void =>
     onEvent === undefined
@@ -101,7 +105,7 @@ function urlRulesFor({ transport, scheme, insecure, peerTls, peerCurve }: PartOp
       scheme,
       missingSecurity: made && urlRulesOf(made, insecure).missingSecurity,
     };
-  const isProtected = insecure || (peerTls ?? peerCurve) !== undefined;
+  const isProtected = insecure || transport === 'memory' || (peerTls ?? peerCurve) !== undefined;
   return {
     allowsOtherSchemes: false,
     missingSecurity: isProtected ? undefined : transport === 'zeromq' ? 'peerCurve' : 'peerTls',

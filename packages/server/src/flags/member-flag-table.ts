@@ -28,7 +28,7 @@ export function memberFlagTable(
       names.protocols,
       'consensus protocol, the same on all members; after a change of protocol, the data directory decides',
     ),
-    choice('transport', names.transports, 'transport between members, the same on all of them'),
+    choice('transport', names.transports, 'transport between members, the same on all of them; memory: only for a single member'),
     choice('storage', storageNames, 'where data is kept; with memory, all data is lost at exit, so use it only for experiments'),
     ...partFlags,
     list(

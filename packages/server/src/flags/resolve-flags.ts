@@ -95,6 +95,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
   const { warnings: exposed, ...tls } = readSecurity(values, listenerUrls, schema, problems);
   checkIds(flags, problems);
   warnings.push(...exposed);
+  if (flags.transport === 'memory' && schema.parts?.transport === undefined) checkAlone(flags, problems, warnings);
   // A member that joins need not list all others.
   const isEven = schema.isNode === true ? initialCluster.length === 2 : initialCluster.length % 2 === 0;
   if (isEven && flags.initialClusterState === 'new') {
@@ -136,6 +137,15 @@ function readOrigins(texts: readonly string[], problems: Problem[]): readonly st
     }
     return origin ?? text;
   });
+}
+
+function checkAlone({ initialCluster, initialClusterState }: MemberFlags, problems: Problem[], warnings: string[]): void {
+  const why = '--transport memory reaches no other process, and a service runs one member in each';
+  const remedy = 'Use --transport tcp or zeromq for a cluster of several members';
+  // The flags do not show members that are added later.
+  if (initialCluster.length <= 1 && initialClusterState === 'new') warnings.push(`${why}. ${remedy}`);
+  else
+    problems.push(configProblem('E_TRANSPORT', `${why}. ${remedy}, or leave out --initial-cluster and --initial-cluster-state.`));
 }
 
 function checkName(name: string, problems: Problem[]): void {

@@ -50,7 +50,7 @@ export function readSecurity(
 
   // The peer URLs of an own transport are checked once it exists, because only it knows whether it authenticates members.
   const secure =
-    (peerTls ?? peerCurve) === undefined && !hasOwnTransport
+    (peerTls ?? peerCurve) === undefined && !hasOwnTransport && values.get('transport') !== 'memory'
       ? secureForClients
       : [...secureForClients, ...listenerUrls.listenPeer];
   const unsigned = signingKeysFlag === undefined ? forClients : [];

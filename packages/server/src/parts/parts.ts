@@ -18,7 +18,7 @@ export interface Parts {
   readonly codec?: AnyCodec | Factory<ProtocolContext, AnyCodec>;
   /** Further protocols to which the cluster may change. They take the place of built-in ones of the same name. Not for nodes. Default: none. */
   readonly protocols?: readonly (AnyCore | { readonly core: AnyCore; readonly codec: AnyCodec })[];
-  /** The transport between members; clients always use TCP. Default: `tcp`. */
+  /** The transport between members; clients always use TCP. `memory` reaches only members in the same thread. Default: `tcp`. */
   readonly transport?: TransportName | Factory<TransportContext, Transport>;
   /** The scheme of the URLs that a transport of your own listens on and dials, such as `ws`. Default: `tcp`. */
   readonly scheme?: string;

@@ -4,7 +4,7 @@ import { loadTransport, transportNames, unloadable } from '../../src/bootstrap/l
 const options = { listen: ['tcp://127.0.0.1:0'], maxFrameBytes: 4_194_304 };
 
 test.each(transportNames)('loads the transport %s by name', async (name) => {
-  expect(await loadTransport(name, options)).toMatchObject({ delivery: 'fifo', addresses: [] });
+  expect(await loadTransport(name, options)).toMatchObject({ delivery: 'fifo', ...(name !== 'memory' && { addresses: [] }) });
 });
 
 test.each([

@@ -52,7 +52,24 @@ describe('bad input', () => {
       /^E_TIMING: --heartbeat-interval must be less than half of --election-timeout \(1000\), but is 500\. Lower/,
     ],
     ['an unknown protocol', ['--protocol=paxos'], 78, /^E_PROTOCOL: --protocol must be one of raft.*, but is "paxos"/],
-    ['an unknown transport', ['--transport=smoke'], 78, /^E_TRANSPORT: --transport must be one of tcp, zeromq, but is "smoke"/],
+    [
+      'an unknown transport',
+      ['--transport=smoke'],
+      78,
+      /^E_TRANSPORT: --transport must be one of tcp, zeromq, memory, but is "smoke"/,
+    ],
+    [
+      'the transport memory with several members',
+      [
+        '--transport=memory',
+        '--name=a',
+        '--initial-advertise-peer-urls=tcp://127.0.0.1:1',
+        '--listen-peer-urls=tcp://127.0.0.1:1',
+        '--initial-cluster=a=tcp://127.0.0.1:1,b=tcp://127.0.0.1:2',
+      ],
+      78,
+      /^E_TRANSPORT: --transport memory reaches no other process.*Use --transport tcp/,
+    ],
     ['an unknown storage', ['--storage=tape'], 78, /^E_FLAG_VALUE: --storage must be one of file, memory, but is "tape"/],
     ['no URL at all', ['--listen-client-urls=here'], 78, /^E_URL: --listen-client-urls "here" is not a URL\. Use a URL/],
     [
