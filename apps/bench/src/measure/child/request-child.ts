@@ -36,7 +36,7 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
   #lastId = 0;
   #log = '';
   #isPaused = false;
-  #timer: NodeJS.Timeout | undefined;
+  #cancelPing: (() => void) | undefined;
 
   constructor(options: ChildOptions) {
     this.#options = options;
@@ -56,9 +56,9 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
         // Other processes of the group may still hold the pipe of the log.
         this.#killGroup();
         const exited = finish(() => this.#failure('threw', `exited (${signal ?? `exit code ${code}`})${this.logSuffix()}`));
-        const timer = setTimeout(exited, outputWithinMs);
+        const cancel = deadline(exited, outputWithinMs);
         child.once('close', () => {
-          clearTimeout(timer);
+          cancel();
           exited();
         });
       });
@@ -86,8 +86,8 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
     args: Table[What]['plan'],
   ): Promise<Table[What]['answer']> {
     await this.#loaded;
-    const timer = setTimeout(() => this.#end(this.#failure('hung', `did not finish within ${withinMs / 1000} s`)), withinMs);
-    return this.ask(what, args).finally(() => clearTimeout(timer));
+    const cancel = deadline(() => this.#end(this.#failure('hung', `did not finish within ${withinMs / 1000} s`)), withinMs);
+    return this.ask(what, args).finally(cancel);
   }
 
   /** Kills or pauses the process, and returns when, in milliseconds since the Unix epoch. A paused process does not count as hung. */
@@ -124,11 +124,12 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
 
   async #ping(withinMs: number): Promise<void> {
     const blocked = `did not respond for ${withinMs / 1000} s${typeof this.#options.module === 'string' ? ': its event loop is blocked' : ''}`;
-    this.#timer = setTimeout(() => this.#isPaused || this.#end(this.#failure('hung', blocked)), withinMs);
+    this.#cancelPing = deadline(() => this.#isPaused || this.#end(this.#failure('hung', blocked)), withinMs);
     await this.#send('ping', undefined);
-    clearTimeout(this.#timer);
+    this.#cancelPing?.();
     const { guard } = this.#options;
-    if (guard !== undefined && this.#reason === undefined) this.#timer = setTimeout(() => void this.#ping(guard.hangMs), pingMs);
+    if (guard !== undefined && this.#reason === undefined)
+      this.#cancelPing = deadline(() => void this.#ping(guard.hangMs), pingMs);
   }
 
   #take(reply: Reply): void {
@@ -148,7 +149,7 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
   #end(reason: Error): void {
     if (this.#reason !== undefined) return;
     this.#reason = reason;
-    clearTimeout(this.#timer);
+    this.#cancelPing?.();
     if (this.#child.exitCode === null && this.#child.signalCode === null) this.#killGroup();
     for (const resolve of this.#waiting.values()) resolve(reason);
     this.#waiting.clear();
@@ -165,6 +166,19 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
       this.#child.kill('SIGKILL');
     }
   }
+}
+
+/**
+ * Calls `run` after a time, and returns a function that cancels it. If this process was held up, its timers are due before it has read
+ * what a child sent in time, so `run` waits for one more poll of the event loop.
+ */
+function deadline(run: () => void, afterMs: number): () => void {
+  let polled: NodeJS.Immediate | undefined;
+  const timer = setTimeout(() => (polled = setImmediate(run)), afterMs);
+  return () => {
+    clearTimeout(timer);
+    clearImmediate(polled);
+  };
 }
 
 function forkModule(module: string): ChildProcess {
