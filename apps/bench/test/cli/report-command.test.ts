@@ -136,7 +136,7 @@ describe('quorate-bench report --csv', () => {
 describe('quorate-bench report --baseline', () => {
   test('compares two files, and writes the rounds of both', async () => {
     const { exit, out } = await program(['report', '--measured', measured, '--baseline', measured, '--csv', path('both.csv')]);
-    expect([exit, out]).toEqual([0, expect.stringContaining('* There is no difference in 24 of 24 figures.')]);
+    expect([exit, out]).toEqual([0, expect.stringContaining('* No difference was established in 24 of 24 figures.')]);
     expect(readFileSync(path('both.csv'), 'utf8')).toMatch(/^result,system,.*\n(?:measured,.*\n){60}(?:baseline,.*\n){60}$/u);
   });
 

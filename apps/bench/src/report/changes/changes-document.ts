@@ -11,6 +11,8 @@ import { differingPaths, fieldsOf } from './fields.ts';
 import type { Fields } from './fields.ts';
 import { matchCells, measuredChanges } from './measured-changes.ts';
 import type { Match } from './measured-changes.ts';
+import { faultStudyFormat } from '../result/fault-study.ts';
+import type { FaultStudy } from '../result/fault-study.ts';
 
 /** What one kind of comparison adds to the report. */
 interface Part {
@@ -67,7 +69,7 @@ function realPart(baseline: BenchResult, result: BenchResult): Part & { readonly
 }
 
 /** The fields of a result in virtual time that hold no figures. */
-const setupFields = new Set(['seed', 'settings', 'members', 'delayMs', 'needs', 'searched']);
+const setupFields = new Set(['seed', 'settings', 'members', 'delayMs', 'needs', 'searched', 'conditions']);
 /** A change of a protocol can move thousands of figures. */
 const maxRows = 100;
 
@@ -78,7 +80,11 @@ function virtualPart(baseline: SavedResult, result: SavedResult): Part {
   const changed = table.rows.length;
   const alone = differingPaths(before, after).length - changed;
   const sentences = [
-    ...(shared > 0 && changed === 0 ? [`In virtual time there is no difference in ${counted(shared, 'figure')}.`] : []),
+    ...(shared > 0 && changed === 0
+      ? [
+          `In virtual time there is no difference in ${counted(shared, 'figure')}${alone > 0 ? ', but the others could not be compared' : ''}.`,
+        ]
+      : []),
     ...(changed > 0
       ? [`In virtual time ${changed} of ${counted(shared, 'figure')} ${changed === 1 ? 'differs' : 'differ'}.`]
       : []),
@@ -92,9 +98,19 @@ function virtualFigures(result: SavedResult): Fields {
   const withoutSetup = (part: object | undefined): object =>
     Object.fromEntries(Object.entries(part ?? {}).filter(([name]) => !setupFields.has(name)));
   const parts = isMeasured(result)
-    ? [result.simulated, result.simulatedSystems, { regions: (result.manyGroups ?? result.shards)?.regions }]
-    : [result];
+    ? [
+        result.simulated,
+        result.simulatedSystems,
+        result.faults && withSizes(result.faults),
+        { regions: (result.manyGroups ?? result.shards)?.regions },
+      ]
+    : [result.format === faultStudyFormat ? withSizes(result as SavedResult & FaultStudy) : result];
   return new Map(parts.flatMap((part) => [...fieldsOf(withoutSetup(part))]).filter(([, value]) => typeof value === 'number'));
+}
+
+/** Earlier releases record the number of members, which is a key of each fault, only in the settings. */
+function withSizes(study: FaultStudy): FaultStudy {
+  return { ...study, faults: study.faults.map((row) => ({ members: study.settings.members, ...row })) };
 }
 
 /** Lists the figures that differ, the largest change first. */

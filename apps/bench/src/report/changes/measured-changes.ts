@@ -91,7 +91,7 @@ export function measuredChanges(matches: readonly Match[]): { readonly sentences
   const [same, open, flawed] = [judged('no-difference'), judged('too-few-rounds'), judged(undefined)];
   const sentences = [
     ...judged('different').map((change) => `${change.cell}: ${change.figure.name} is ${size(change)} than in the baseline.`),
-    ...(same.length > 0 ? [`There is no difference in ${share(same)}.`] : []),
+    ...(same.length > 0 ? [`No difference was established in ${share(same)}.`] : []),
     ...(open.length > 0 ? [`There are too few rounds to judge ${share(open)}.`] : []),
     ...(flawed.length > 0 ? [`Failed operations or a missed rate leave ${share(flawed)} without a verdict.`] : []),
   ];

@@ -1,6 +1,6 @@
 import { stringify } from 'csv-stringify/sync';
 
-/** One row of a CSV file, by the names of the columns. */
+/** One row of a CSV file, by the names of the columns. New columns go last, because scripts read them by position. */
 export type CsvRow = Readonly<Record<string, string | number | boolean | undefined>>;
 
 /** Text that a spreadsheet may take for a formula, number, truth value or date, even between quotes. */
