@@ -6,9 +6,10 @@ export const startHelp = `npm start [-- flags]
 Sets everything up, builds, and compares Raft, Multi-Paxos and ZAB: first in virtual time, also under faults, with the same figures on every
 machine, then as real processes on this one (a key-value store and a lock service, whose clusters take turns in short slices, and a
 leader that is killed). It takes about two minutes after the build, prints a summary, and writes a report to report/: a page (HTML),
-Markdown and JSON.
+Markdown and JSON. The first protocol also runs over ZeroMQ.
 
   --protocol P     only this protocol: raft, multi-paxos or zab; several with commas
+  --matrix         all 18 combinations of protocol, transport and storage instead, in five minutes
   --verbose        prints the whole report
   --detector-seconds N
                    also compares failure detectors, on N seconds of heartbeats
@@ -38,15 +39,21 @@ export function comparison(args, { reportFolder, directory }) {
     directory,
   };
   const added = Object.entries(ours).filter(([name]) => !isTyped(name));
-  const preset = isTyped('quick') ? [] : ['--short', ...(isTyped('detector-seconds') ? [] : ['--detector-seconds=0'])];
+  // Shorter slices make up for the time that the row for ZeroMQ takes.
+  const ownSetup = 'quick matrix config hosts transports extra-transports round-trip round-trips seconds slices'.split(' ');
+  const zeromq = ownSetup.some(isTyped) ? [] : ['--extra-transports=zeromq', '--seconds=1', '--slices=12'];
+  const preset = ['quick', 'matrix'].some(isTyped)
+    ? []
+    : ['--short', ...(isTyped('detector-seconds') ? [] : ['--detector-seconds=0'])];
   return {
     command: [
       'compare',
       ...preset,
-      // The summary does not show the handover of a lock, which takes a sixth of the time.
-      ...(verbose || ['quick', 'workloads', 'config'].some(isTyped) ? [] : ['--workloads=put,lock']),
+      ...zeromq,
+      // The handover of a lock would take a sixth of the time.
+      ...(verbose || ['quick', 'matrix', 'workloads', 'config'].some(isTyped) ? [] : ['--workloads=put,lock']),
       // A second failover gives its bar a range.
-      ...(['quick', 'failover-trials'].some(isTyped) ? [] : ['--failover-trials=2']),
+      ...(['quick', 'matrix', 'failover-trials'].some(isTyped) ? [] : ['--failover-trials=2']),
       ...(verbose ? [] : ['--summary']),
       ...added.map(([name, value]) => `--${name}=${value}`),
       ...typed,

@@ -14,10 +14,11 @@ import {
   versusFlags,
 } from './flag-tables.ts';
 import { listProblems } from './list-problems.ts';
+import { storageNames, transportNames } from '../config/part-names.ts';
 
 /** A subcommand of the bench, with its presets. */
 interface Command extends Subcommand {
-  /** Defaults that `--quick` and `--short` set for flags that were not given. */
+  /** Defaults that `--quick`, `--short` and `--matrix` set for flags that were not given. */
   readonly presets: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
@@ -46,6 +47,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
       exits.replace('69 a program is missing', '65 invalid input, 69 unfit host'),
       '',
       'Example: quorate-bench compare --protocols raft,zab --storages file --workloads put --json result.json',
+      'Example: quorate-bench compare --matrix --html matrix.html',
       'Example: quorate-bench compare --config bench.mjs --html report.html',
       'Example: quorate-bench compare --quick --round-trip 40 --members 3,5,7',
     ],
@@ -66,6 +68,17 @@ const commands: Readonly<Record<CommandName, Command>> = {
         'load-steps': '0',
         'fault-seeds': '10',
         'detector-seconds': '3',
+      },
+      matrix: {
+        transports: transportNames.join(','),
+        storages: storageNames.join(','),
+        workloads: 'put',
+        repeats: '2',
+        slices: '8',
+        'warm-up': '15',
+        'failover-trials': '0',
+        'load-steps': '0',
+        'detector-seconds': '0',
       },
     },
   },
@@ -179,6 +192,7 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   wrong.push(...flags.flatMap((flag) => listProblems(flag, values.get(flag.name))));
   wrong.push(...flags.flatMap((flag) => sweepProblems(flag, values.get(flag.name))));
   if (name === 'compare') wrong.push(...contradictions(values), ...simulatedConflicts(values, [...given.values.keys()]));
+  if (values.get('matrix') === true) wrong.push(...matrixConflicts(values, [...given.values.keys()]));
   if (name === 'groups' && Number(values.get('busy-groups')) > Number(values.get('groups')))
     wrong.push('E_FLAG_RANGE: --busy-groups must be at most --groups. Lower it, or create more groups.');
   if (name === 'versus') wrong.push(...scorecardConflicts(values, [...given.values.keys()]));
@@ -205,6 +219,21 @@ function contradictions(values: ReadonlyMap<string, FlagValue>): string[] {
     ...problems,
     'E_FLAG_MISSING: the open loop needs a request rate. Give --rate N, or add closed to --loops to derive the rate from it.',
   ];
+}
+
+/** Rejects what one table of all combinations has no room for. */
+function matrixConflicts(values: ReadonlyMap<string, FlagValue>, given: readonly string[]): string[] {
+  const load = 'members in-flight key-bytes value-bytes keys election-timeout heartbeat-interval';
+  const used = `matrix ${load} repeats seconds slices warm-up hang-timeout seed summary directory json html markdown csv`.split(
+    ' ',
+  );
+  const problems = given.flatMap((name) => {
+    if (!used.includes(name)) return `E_FLAG_CONFLICT: --${name} cannot be combined with --matrix. Leave one of them out.`;
+    return listOf(values, name).length > 1 ? `E_FLAG_CONFLICT: --matrix cannot sweep --${name}. Give one value.` : [];
+  });
+  return values.get('slices') === 1
+    ? [...problems, 'E_FLAG_RANGE: the clusters of --matrix take turns. Give --slices 2 or more.']
+    : problems;
 }
 
 /** The flags that apply in virtual time if there is a config. */

@@ -27,6 +27,8 @@ import { printFirstAnswer } from './write-report.ts';
 import { runSteps, virtualCommand } from './virtual-command.ts';
 import { compareBriefly, compareSimulated } from '../studies/simulated/compare-simulated.ts';
 import { Refusal } from '../studies/virtual/study.ts';
+import { sharesProcess } from '../report/systems.ts';
+import { runMatrix } from '../studies/compare/run-matrix.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
 
@@ -66,17 +68,19 @@ export async function compareCommand(
       );
     });
   const measure = async (run: BenchRun): Promise<void> => {
+    const options = { plan: planSweep(choices, points), sizes, inFlight: choices.inFlight, hangMs };
+    if (settings.matrix === true) return runMatrix(run, options);
     const short = { seeds: Number(values.get('fault-seeds')), hangMs, config: config?.systems && file, own: config?.faults };
     // The fixed comparisons have distances of their own, which would contradict those of the run.
     const isLocal = at(points, 0).distance === undefined && !given.has('hosts');
     // Virtual time occupies the cores, so no cluster may be measured at the same time.
     if (isLocal && config !== undefined) await simulateSystems(run, simulation);
     await addShortFaults(run, { ...short, systems: config?.systems ?? protocolSystems(values) });
-    if (run.faults !== undefined) printFirstAnswer(run.faults, run.progress, io);
+    if (run.faults !== undefined && !run.children.interrupted) printFirstAnswer(run.faults, run.progress, io);
     if (isLocal && config === undefined) run.simulated = await runSteps(run, compareBriefly(io.version), 8);
-    await runCompare(run, { plan: planSweep(choices, points), sizes, inFlight: choices.inFlight, hangMs });
+    await runCompare(run, options);
   };
-  const calibrateMs = values.get('short') === true ? 100 : settings.quick ? 500 : 2000;
+  const calibrateMs = values.get('short') === true || settings.matrix === true ? 100 : settings.quick ? 500 : 2000;
   const command = { command: 'compare', argv, values, settings } as const;
   if (!given.has('hosts')) return runCommand({ ...command, calibrateMs, measure }, io);
   const entries = chooseHosts(String(values.get('hosts')), Math.max(...numbersOf(values, 'members')), given);
@@ -90,6 +94,11 @@ async function readSetup(
   given: ReadonlySet<string>,
   choices: CompareChoices,
 ): Promise<{ readonly choices: CompareChoices; readonly points: readonly SweepPoint[] }> {
+  if (given.has('hosts') && [...choices.systems, ...(choices.extraSystems ?? [])].some(({ builtIn }) => sharesProcess(builtIn)))
+    throw new Refusal(
+      'E_FLAG_CONFLICT: the transport memory cannot connect hosts. Use another one, or leave out --hosts.',
+      usageExit,
+    );
   const points = readPoints(values, given);
   const times = { ...runSettings(values), leaseMs: Number(values.get('read-lease')) };
   return { choices: await withProtocolOptions(choices, listOf(values, 'protocol-options'), points, times), points };
@@ -102,7 +111,10 @@ export function compareChoices(values: Values, version: string, config?: ConfigD
     transports: listOf(values, 'transports'),
     storages: listOf(values, 'storages'),
   };
+  const transports = listOf(values, 'extra-transports').filter((name) => !parts.transports.includes(name));
+  const extra = { protocols: parts.protocols.slice(0, 1), transports, storages: parts.storages.slice(0, 1) };
   return {
+    extraSystems: describeSystems(combinedSystems(extra)),
     systems: config?.systems ?? describeSystems(combinedSystems(parts)),
     isNamed: config !== undefined,
     workloads: config?.workloads ?? listOf(values, 'workloads').map((workload) => ({ workload })),

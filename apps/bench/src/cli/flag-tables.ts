@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { protocolOptionsFlag } from '@quorate/server/internal';
 import type { FlagDefinition } from '@quorate/server/service';
-import { protocolNames, storageNames, transportNames } from '../config/part-names.ts';
+import { protocolNames, socketTransports, storageNames, transportNames } from '../config/part-names.ts';
 import { distanceFlags, swept } from '../studies/distance/distance-flags.ts';
 import { partNames } from '../studies/versus/scorecard/rows.ts';
 import { workloadNames } from '../measure/workload/workload.ts';
@@ -92,12 +92,19 @@ export const compareFlags: readonly FlagDefinition[] = [
     default: 'false',
     help: 'run only in virtual time: the same --seed gives identical results; without --config, takes only --seed and the output files',
   },
+  {
+    name: 'matrix',
+    kind: 'switch',
+    default: 'false',
+    help: 'all 18 combinations of protocol, transport and storage in one table, in about five minutes',
+  },
   list('protocols', protocolNames, 'protocols to compare; the first is the baseline for ratios'),
-  list('transports', transportNames, 'transports between members', 'tcp'),
+  list('transports', transportNames, 'transports between members; memory: all members in one process', 'tcp'),
+  list('extra-transports', transportNames, 'further transports, measured only with the first protocol, storage and workload', ''),
   list(
     'storages',
     storageNames,
-    'file: synced before each response; memory: not durable. The two are never compared with each other',
+    'file: synced before each response; memory: not durable. The two are never ranked against each other',
     'file',
   ),
   list('workloads', workloadNames, 'client workloads', 'put,lock'),
@@ -283,7 +290,7 @@ export const scorecardFlags: readonly FlagDefinition[] = [
 /** The flags of `versus`. */
 export const versusFlags: readonly FlagDefinition[] = [
   { name: 'protocol', kind: 'choice', default: 'raft', choices: protocolNames, help: 'protocol of the Quorate members' },
-  { name: 'transport', kind: 'choice', default: 'tcp', choices: transportNames, help: 'transport between the Quorate members' },
+  { name: 'transport', kind: 'choice', default: 'tcp', choices: socketTransports, help: 'transport between the Quorate members' },
   repeats,
   seconds,
   warmUp,

@@ -12,7 +12,7 @@ export interface ConfigRefusal {
 }
 
 /** The flags that each list of a config replaces. */
-const replacedFlags = { systems: ['protocols', 'transports', 'storages'], workloads: ['workloads'] } as const;
+const replacedFlags = { systems: ['protocols', 'transports', 'extra-transports', 'storages'], workloads: ['workloads'] } as const;
 
 /** Imports and checks the config of `--config` in a child process. `given` are the flags on the command line. */
 export async function readConfig(

@@ -8,7 +8,7 @@ import { ChildProcesses, Interrupted } from '../measure/child-processes.ts';
 import { resultFormat } from '../report/result/bench-result.ts';
 import type { BenchResult, RunSettings } from '../report/result/bench-result.ts';
 import { checkPerfRatios } from '../studies/versus/check-perf.ts';
-import { transportNames } from '../config/part-names.ts';
+import { socketTransports } from '../config/part-names.ts';
 import { filesExit, interruptedExit } from './exit-codes.ts';
 import { ProgressBar } from './progress-bar.ts';
 import type { CommandIo } from './command-io.ts';
@@ -102,7 +102,7 @@ async function resultOf(
     // The measurements announce their steps only after the calibration.
     progress.showsEstimate = command === 'calibrate';
     if (calibrateMs !== undefined)
-      calibration = await runCalibration(run, { durationMs: calibrateMs, transports: transportNames });
+      calibration = await runCalibration(run, { durationMs: calibrateMs, transports: socketTransports });
     progress.showsEstimate = true;
     await measure(run);
   } catch (error) {

@@ -34,6 +34,7 @@ export function studyCommand(
     }
     const trials = new Trials(run, hangMs);
     const findings = await study.run({ values, given, operands, systems, config, trials });
+    if (run.children.interrupted) trials.leftOut.push({ what: 'the remaining trials', why: 'The command was interrupted.' });
     return { format: study.format, version: io.version, commandLine: argv, ...findings, leftOut: [...impure, ...trials.leftOut] };
   });
 }

@@ -30,6 +30,7 @@ export async function virtualCommand<Kind extends keyof Results>(
     const found: Results[keyof Results] = await measure(run).finally(() => run.progress.end());
     const result = { ...found, provenance };
     if (!writeReport({ [kind]: result }, result, values, io)) return filesExit;
+    if (run.children.interrupted) return interruptedExit;
     return 'leftOut' in found && found.leftOut.some(({ fault }) => fault !== undefined) ? 1 : 0;
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;

@@ -98,6 +98,7 @@ function partNamer(field: string, builtIn: readonly string[]): (part: unknown, s
 }
 
 function impurityOf({ transport = 'tcp', storage, pure }: System, durable: boolean): string | undefined {
+  if (transport === 'memory') return 'The simulator has its own network. Leave out the transport.';
   if (transport !== 'tcp') return 'Its transport uses real sockets, and the simulator has its own network.';
   if (!durable) return 'It is not durable, and the simulator checks that members keep their data.';
   if (typeof storage === 'function' && pure !== true)

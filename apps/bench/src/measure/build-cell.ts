@@ -7,6 +7,7 @@ import { medianInterval } from './statistics/median-interval.ts';
 import { median } from './statistics/median.ts';
 import { typicalRatio } from './statistics/paired-ratio.ts';
 import { verdictOf } from './statistics/verdict.ts';
+import { sharesProcess } from '../report/systems.ts';
 
 /** The settings and measurements from which a cell is built. */
 export interface CellParts {
@@ -32,7 +33,10 @@ export function buildCell({ id, system, workload, loop, rounds, settings }: Cell
     operationsPerSecond,
     latency: mergeLatencies(rounds.map(({ latency }) => latency)),
     latencyFromSend: fromSend.length === 0 ? undefined : mergeLatencies(fromSend),
-    cost: medianCost(repeats.map(({ cost }) => cost)),
+    cost: medianCost(
+      repeats.map(({ cost }) => cost),
+      system,
+    ),
     ...handOverOf(rounds),
     ...clientsOf(system, rounds),
     verdict: verdictOf({ repeats, operationsPerSecond, loop, limits: settings.limits }),
@@ -73,7 +77,7 @@ function handOverOf(rounds: readonly Measured[]): { readonly handOver?: HandOver
  * Returns the median costs over all repeats, or undefined if there are none. CPU time is grouped by role, because the leader
  * differs between repeats.
  */
-function medianCost(costs: readonly (CommitCost | undefined)[]): CommitCost | undefined {
+function medianCost(costs: readonly (CommitCost | undefined)[], system: SystemUnderTest): CommitCost | undefined {
   const known = costs.filter((cost) => cost !== undefined);
   if (known.length === 0) return undefined;
   const of = (field: (cost: CommitCost) => number | undefined): number | undefined => {
@@ -81,7 +85,7 @@ function medianCost(costs: readonly (CommitCost | undefined)[]): CommitCost | un
     return values.length === 0 ? undefined : median(values);
   };
   const kinds = [...new Set(known.flatMap(({ messagesByKind }) => Object.keys(messagesByKind ?? {})))].sort();
-  const roles = ['leader', 'follower', 'load'] as const;
+  const roles = sharesProcess(system) ? (['load'] as const) : (['leader', 'follower', 'load'] as const);
   const cpuSeconds = roles.map((role): ProcessCpu => {
     const all = known.flatMap((cost) => cost.cpuSeconds.filter((one) => one.role === role).map(({ seconds }) => seconds));
     return { role, name: role, seconds: median(all) };

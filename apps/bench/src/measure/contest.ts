@@ -16,6 +16,8 @@ export interface ContestOptions extends Load {
   readonly id: string;
   readonly text: string;
   readonly contestants: readonly Contestant[];
+  /** Splits the systems of a start into those that run side by side. Their rounds are then no pairs, so each cell is its own group. */
+  readonly batches?: (order: readonly Contestant[], start: number) => readonly (readonly Contestant[])[];
 }
 
 /** A number of progress steps, and the expected duration of each. */
@@ -70,7 +72,7 @@ export async function runContest(run: BenchRun, options: ContestOptions): Promis
     const random = seededRandom(settings.seed);
     for (let start = 0; start < settings.repeats; start++) {
       const order = shuffled(options.contestants, random);
-      const batches = (settings.slices ?? 1) > 1 ? [order] : order.map((one) => [one]);
+      const batches = options.batches?.(order, start) ?? ((settings.slices ?? 1) > 1 ? [order] : order.map((one) => [one]));
       for (const batch of batches) await measure(batch.filter(isLeft), start);
     }
   } finally {
@@ -90,7 +92,8 @@ function conclude(run: BenchRun, options: ContestOptions, rounds: ReadonlyMap<st
   });
   if (cells.length === 0) return;
   run.cells.push(...cells);
-  run.groups.push(buildGroup({ id: options.id, text: options.text }, cells));
+  if (options.batches === undefined) run.groups.push(buildGroup({ id: options.id, text: options.text }, cells));
+  else run.groups.push(...cells.map((cell) => buildGroup({ id: cell.id, text: options.text }, [cell])));
   for (const { id, verdict } of cells) {
     for (const { kind, text } of verdict.reasons)
       run.warnings.push({ code: kind === 'too-few-repeats' ? 'no-confidence' : kind, cell: id, text });

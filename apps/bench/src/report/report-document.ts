@@ -33,6 +33,7 @@ import { protocolName, protocolsByName } from './systems.ts';
 import { changesDocument } from './changes/changes-document.ts';
 import { withJointVerdicts } from './result/joint-verdicts.ts';
 import { provenanceSection } from './sections/provenance.ts';
+import { matrixDocument } from './matrix/matrix-document.ts';
 
 /**
  * Builds a report from results: the summary first, then the details, then the caveats. The same source always gives the same
@@ -92,8 +93,9 @@ function comparisonDocument(source: ReportSource): ReportDocument {
   return { ...headline(source), sections: sections.flatMap((section) => section ?? []).map(withoutEmptyColumns) };
 }
 
-/** Returns the report of `groups`, `shards`, `versus --all` or `versus --embedded`, which have layouts of their own. */
+/** Returns the report of `compare --matrix`, `groups`, `shards`, `versus --all` or `versus --embedded`, which have layouts of their own. */
 function ownDocument(measured: BenchResult): ReportDocument | undefined {
+  if (measured.settings.matrix === true) return matrixDocument(measured);
   if (measured.manyGroups !== undefined) return groupsDocument(measured, measured.manyGroups);
   if (measured.shards !== undefined) return shardsDocument(measured, measured.shards);
   if (measured.embedded !== undefined) return embeddedDocument(measured, measured.embedded);

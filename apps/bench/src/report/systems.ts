@@ -29,6 +29,16 @@ export function partsOf({ protocol, transport, storage, storageName }: SystemUnd
   return { protocol, transport, storage: storageName ?? storage };
 }
 
+/** True if all members of the system run in one process, so that its speed says nothing about a real cluster. */
+export function sharesProcess({ transport }: Pick<PartNames, 'transport'>): boolean {
+  return transport === 'memory';
+}
+
+/** Says what a system gives up for its speed. */
+export function marksOf(system: SystemUnderTest): readonly string[] {
+  return [...(sharesProcess(system) ? ['one process'] : []), ...(system.durability === 'memory' ? ['not durable'] : [])];
+}
+
 /** Returns a function that names a system as its config does, or else by its protocol, plus whatever else distinguishes the systems of this result. */
 export function systemNames(result: BenchResult): (system: SystemUnderTest) => string {
   const own = [...result.cells, ...result.failovers].map(({ system }) => system).filter(({ product }) => product === 'quorate');

@@ -39,7 +39,7 @@ it('judges the prediction by the figures of each site', () => {
   expect(markdownReport(documentOf(flags))).toContain('No latency was predicted.');
 });
 
-it('has a table and charts for each sweep, and only the first point in the summary', () => {
+it('has a table and charts for each sweep, and every point in the summary', () => {
   const document = documentOf('--members 3,5,7 --value-bytes 16,1024');
   const { blocks = [] } = document.sections.find(({ id }) => id === 'sweeps') ?? {};
   const tables = blocks.flatMap((block) => (block.kind === 'table' ? [`${block.caption}: ${block.rows.length}`] : []));
@@ -53,7 +53,7 @@ it('has a table and charts for each sweep, and only the first point in the summa
   expect(blocks.filter(({ kind }) => kind === 'figures')).toHaveLength(5);
   expect(htmlReport(document)).not.toContain('NaN');
   const speed = document.sections[0]?.blocks.find((block) => block.kind === 'question');
-  expect(speed?.groups).toHaveLength(1);
+  expect(new Set(speed?.groups.map(({ label }) => label)).size).toBe(6);
 });
 
 it('gives a CSV file the distance, and no columns without one', () => {

@@ -67,6 +67,7 @@ describe('the summary', () => {
     expect(questions.map(({ question, groups }) => [question, groups.map(({ label, source }) => `${label}: ${source}`)])).toEqual(
       [
         ['How fast is it while the leader is alive?', ['Puts: this machine']],
+        ['What is the median latency under load?', ['Puts: this machine', 'Puts (open loop at 16\u202F500/s): this machine']],
         [
           'What does a write cost?',
           [
@@ -99,7 +100,7 @@ describe('the summary', () => {
   });
 
   test('shows what is the same for all protocols once', () => {
-    const [, cost] = answerOf(compared).flatMap((block) => (block.kind === 'question' ? [block] : []));
+    const [, , cost] = answerOf(compared).flatMap((block) => (block.kind === 'question' ? [block] : []));
     expect(cost?.groups[0]?.bars).toEqual([{ label: 'all three', slot: undefined, value: 12, text: '12' }]);
   });
 
@@ -108,6 +109,7 @@ describe('the summary', () => {
     expect(remarksOf(result)).toEqual([]);
     expect(notesOf(result)).toEqual([
       '2 rounds cannot show which protocol is faster: these differences may be noise. For a ranking, which takes up to an hour, run: npx quorate-bench compare',
+      undefined,
       undefined,
       undefined,
       undefined,
@@ -162,7 +164,7 @@ describe('the summary', () => {
       'On this machine writes paused for 209\u00A0ms to 1420\u00A0ms when the leader’s process was killed.',
     ]);
     const questions = answerOf(sample).flatMap((block) => (block.kind === 'question' ? [block.groups.length] : []));
-    expect(questions).toEqual([1, 1, 1]);
+    expect(questions).toEqual([1, 2, 1, 1]);
   });
 });
 

@@ -25,7 +25,7 @@ describe('with resampled rounds of a shared machine', () => {
     const share = shareOf(500, () => {
       const result = withJointVerdicts(resampledResult({ speeds, rounds, workloads: loads, random }));
       const differs = result.groups.some(({ ratios }) => ratios.some(({ verdict }) => ['higher', 'lower'].includes(verdict)));
-      return differs || !sentenceOf(result).includes('no difference');
+      return differs || !/no difference|have not resolved/u.test(sentenceOf(result));
     });
     expect(share).toBeLessThanOrEqual(0.05);
   });

@@ -39,7 +39,10 @@ test('every difference between the built-in cores has a note, and every note a d
 });
 
 test('the headline names no winner for a rare partition', () => {
-  expect(text).toContain('They differ only in partial network partitions. * For ordinary use, take Raft. If links');
+  expect(text).toContain(
+    'They differ only in partial network partitions. * For ordinary use, take Raft or Multi-Paxos or ZAB: no system does better outside',
+  );
+  expect(text).toContain('take Multi-Paxos: no other system does better under any of these faults.');
   expect(text).toContain(
     'Only a stale follower reaches a quorum (5 members): writes stop with Raft and ZAB, because of the protocol.',
   );

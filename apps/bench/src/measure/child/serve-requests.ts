@@ -18,7 +18,8 @@ export interface Reply {
   readonly error?: { readonly text: string; readonly fault?: Pick<Fault, 'kind' | 'of'> };
 }
 
-type Handlers<Table extends RequestTable<Table>> = {
+/** The function that answers each request. */
+export type Handlers<Table extends RequestTable<Table>> = {
   readonly [What in keyof Table]: (
     plan: Table[What]['plan'],
   ) => Result<Table[What]['answer']> | Promise<Result<Table[What]['answer']>>;

@@ -73,7 +73,7 @@ export class LoadDriver {
       perSecond.push(await this.#window(warmUp.windowSeconds));
       // In an open loop the schedule sets the throughput, so a window counts as steady if it keeps up with the schedule.
       const rates = loop.kind === 'closed' ? perSecond : perSecond.map((rate) => (rate >= loop.ratePerSecond * 0.9 ? 1 : rate));
-      const steady = hasSettled(rates, warmUp);
+      const steady = warmUp.operations === undefined ? hasSettled(rates, warmUp) : this.#counts.succeeded >= warmUp.operations;
       const seconds = (performance.now() - began) / 1000;
       if (steady || seconds >= warmUp.mostSeconds) return { steady, seconds, windowsPerSecond: perSecond };
     }

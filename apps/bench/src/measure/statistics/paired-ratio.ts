@@ -30,7 +30,7 @@ export function startMargin(rounds: readonly Pick<Pair, 'start'>[]): number {
 }
 
 /** Extracts each metric from a repeat. A metric is undefined if the product does not export it. */
-const figures: Readonly<Record<RatioMetric, (repeat: Repeat) => number | undefined>> = {
+export const figures: Readonly<Record<RatioMetric, (repeat: Repeat) => number | undefined>> = {
   operationsPerSecond: (repeat) => repeat.operationsPerSecond,
   p50Ms: ({ p50Ms }) => p50Ms,
   p99Ms: ({ p99Ms }) => p99Ms,
@@ -50,10 +50,9 @@ export function pairsOf(metric: RatioMetric, of: readonly Repeat[], to: readonly
 let last: { readonly rounds: number; readonly distribution: Distribution } | undefined;
 
 /** Tests whether two systems differ by more than the margin for starts, by Wilcoxon's exact signed-rank test. */
-export function pairedTest(pairs: readonly Pair[]): RankTest {
+export function pairedTest(pairs: readonly Pair[], margin: number = startMargin(pairs)): RankTest {
   if (last?.rounds !== pairs.length)
     last = { rounds: pairs.length, distribution: coinTossDistribution(pairs.map((_, i) => i + 1)) };
-  const margin = startMargin(pairs);
   const beyondMargin = (mean: number): number => (mean > margin || mean < 1 / margin ? mean : 1);
   return rankTest(meansOf(pairs.map(({ of, to }) => of / to)).map(beyondMargin), last.distribution);
 }

@@ -8,7 +8,7 @@ import { choiceSentence, choicesOf } from './choices.ts';
 import { costQuestion, costSentence } from './cost.ts';
 import { measuredPauseSentence, pauseQuestion } from './pause.ts';
 import { regionsQuestion, regionsSentence } from './regions.ts';
-import { speedQuestion, speedSentence } from './speed.ts';
+import { latencyQuestion, speedQuestion, speedSentence } from './speed.ts';
 import { faultMaps } from './under-faults.ts';
 import { headline, termsText } from './headline.ts';
 import { disturbedSentence } from './inconclusive.ts';
@@ -24,14 +24,16 @@ export function answerSection(source: AnswerSource, whole: AnswerSource['measure
     faults === undefined || faults.systems.length === 0
       ? []
       : [...lesson(headline(source)), ...faultMaps(source), prose(termsText(faults)), ...choices];
-  const questions = [speedQuestion, costQuestion, pauseQuestion, regionsQuestion].flatMap((ask) => ask(source) ?? []);
+  const questions = [speedQuestion, latencyQuestion, costQuestion, pauseQuestion, regionsQuestion].flatMap(
+    (ask) => ask({ ...source, measured: whole }) ?? [],
+  );
   const pictures = first.length === 0 ? [...questions, ...choices] : questions;
   if (first.length + pictures.length === 0) return undefined;
   const sentences = [
     costSentence,
     distanceSentence,
     sweepSentence,
-    speedSentence,
+    () => speedSentence({ ...source, measured: whole }),
     disturbedSentence,
     durabilitySentence,
     measuredPauseSentence,
@@ -53,7 +55,7 @@ function lesson(sentences: readonly string[]): readonly Block[] {
   return sentences.length === 0 ? [] : [{ kind: 'lesson', sentences }];
 }
 
-/** Names the systems of a config that are not durable. The charts omit them if others are. */
+/** Names the systems of a config that are not durable. */
 function durabilitySentence({ measured }: AnswerSource): string | undefined {
   const volatile = measured?.cells.flatMap(({ system }) => (system.durability === 'memory' ? (system.name ?? []) : []));
   const names = [...new Set(volatile)];

@@ -7,8 +7,12 @@ import type { Contest } from './contests.ts';
 
 /** Builds the chart of what one write costs, summed over all members. */
 export function costQuestion({ measured, exact }: AnswerSource): Question | undefined {
-  const [contest] = measured === undefined ? [] : contestsOf(measured);
-  const groups = [...(exact === undefined ? [] : exactCost(exact)), ...(contest === undefined ? [] : cpuTime(contest))];
+  const contests = measured === undefined ? [] : contestsOf(measured);
+  const [contest] = contests;
+  const groups = [
+    ...(exact === undefined ? [] : exactCost(exact)),
+    ...contests.filter(({ operation }) => operation === contest?.operation).flatMap(cpuTime),
+  ];
   const what = (contest?.cells[0]?.workload.readShare ?? 0) > 0 ? 'an operation' : 'a write';
   return groups.length === 0 ? undefined : { kind: 'question', question: `What does ${what} cost?`, groups };
 }
@@ -32,13 +36,15 @@ function exactCost({ commits }: NonNullable<AnswerSource['exact']>): readonly Ba
 }
 
 /** Builds the bars of the members' CPU time. Returns an empty list if no system exports it. */
-function cpuTime({ cells, nameOf, slotOf, source }: Contest): readonly BarGroup[] {
+function cpuTime({ cells, setting, nameOf, slotOf, source }: Contest): readonly BarGroup[] {
   const bars = cells.flatMap((cell) => {
     const values = cell.repeats.flatMap(({ cost }) => cost?.memberCpuSeconds ?? []);
     const bar = measuredBar(values, (seconds) => duration(seconds * 1000), cell.cost?.memberCpuSeconds);
     return values.length === 0 ? [] : [{ label: nameOf(cell), slot: slotOf(cell), ...bar }];
   });
-  return bars.length === 0 ? [] : [{ label: `CPU time of ${cells[0]?.system.members} members`, source, unit: 's', bars }];
+  return bars.length === 0
+    ? []
+    : [{ label: `CPU time of ${cells[0]?.system.members} members${setting}`, source, unit: 's', bars }];
 }
 
 /** Summarizes the cost of a write in one sentence. */

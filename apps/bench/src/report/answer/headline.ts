@@ -14,6 +14,8 @@ const maxExceptions = 3;
 
 /** Says where the systems are alike, which system to take, and what the exceptions are. */
 export function headline({ faults: study }: AnswerSource): readonly string[] {
+  if (study?.interrupted === true)
+    return ['The study was interrupted, so it advises no system. These are the cells that had all their seeds.'];
   const cases = study === undefined ? [] : faultCases(study);
   if (study === undefined || cases.length === 0) return [];
   const seeds = counted(study.settings.seeds, 'seed');
@@ -42,15 +44,16 @@ function lowestShare({ row }: FaultCase): number {
   return Math.min(...row.cells.map((cell) => medianOf(cell, 'availability')));
 }
 
-/** Among equals, the first system is advised: the default protocol, or the baseline of a config. */
+/** Advises all systems that were not beaten, because the study gives no reason to prefer one of them. */
 function advice(names: readonly string[], ordinary: readonly FaultCase[], all: readonly FaultCase[]): string {
   const unbeaten = (cases: readonly FaultCase[]): readonly string[] =>
     names.filter((name) => !cases.some(({ judgment }) => judgment?.behind.some((one) => one.name === name)));
-  const [[usual], robust] = [unbeaten(ordinary), unbeaten(all)];
-  if (usual === undefined) return 'No system does best under all ordinary faults, so choose by the faults that you expect.';
-  if (robust.includes(usual)) return `Take ${robust.join(' or ')}: no other system does better under any of these faults.`;
-  const instead = robust.length === 0 ? 'choose by the table' : `take ${robust.join(' or ')}`;
-  return `For ordinary use, take ${usual}. If links between your members can fail one by one, as between regions, ${instead}.`;
+  const [usual, robust] = [unbeaten(ordinary), unbeaten(all)];
+  if (usual.length === 0) return 'No system does best under all ordinary faults, so choose by the faults that you expect.';
+  const best = `${robust.join(' or ')}: no other system does better under any of these faults`;
+  if (robust.length === usual.length) return `Take ${best}.`;
+  const instead = robust.length === 0 ? 'choose by the table' : `take ${best}`;
+  return `For ordinary use, take ${usual.join(' or ')}: no system does better outside partial partitions. If links between your members can fail one by one, as between regions, ${instead}.`;
 }
 
 function exception({ need, row, judgment, cause }: FaultCase): string {

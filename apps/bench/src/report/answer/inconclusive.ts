@@ -15,14 +15,31 @@ export function inconclusiveText(result: BenchResult): string | undefined {
   const open = contests.flatMap(lackingRounds);
   if (open.length === 0) {
     const equal = contests.flatMap(speedRatios).filter(({ verdict }) => verdict === 'no-difference');
-    const most = percentage(Math.max(0, ...equal.flatMap(({ low, high }) => [1 - low, high - 1])));
-    return equal.length === 0 ? undefined : `Where no significant difference was found, the speeds differ by ${most} at most.`;
+    if (equal.length === 0) return undefined;
+    const most = percentage(widestGap(equal));
+    return isResolved(equal)
+      ? `Where no significant difference was found, the speeds differ by ${most} at most.`
+      : `This run was too short or too noisy to show that speeds are alike: a difference of ${most} may have gone unnoticed. Use more --repeats, on an idle machine.`;
   }
   const rounds = counted(Math.min(...open.map(({ pairs }) => pairs)), 'round');
-  if (result.cells.every(({ system }) => system.name === undefined) && result.settings.repeats < minRounds)
+  if (
+    result.cells.every(
+      ({ system }) => system.name === undefined && (system.product !== 'quorate' || system.transport === 'tcp'),
+    ) &&
+    result.settings.repeats < minRounds
+  )
     return `${rounds} cannot show which protocol is faster: these differences may be noise. For a ranking, which takes up to an hour, run: npx quorate-bench compare`;
   const comparisons = result.groups.flatMap(({ ratios, rankedBy }) => ratios.filter(({ metric }) => metric === rankedBy));
   return `${rounds} cannot show which system is faster: these differences may be noise. A ranking needs --repeats ${roundsNeeded(comparisons.length)} or more.`;
+}
+
+/** True if the intervals exclude differences of over a tenth, which the default run is meant to detect. */
+export function isResolved(ratios: readonly Ratio[]): boolean {
+  return widestGap(ratios) <= 0.1;
+}
+
+function widestGap(ratios: readonly Ratio[]): number {
+  return Math.max(0, ...ratios.flatMap(({ low, high }) => [1 - low, high - 1]));
 }
 
 /** Returns the ratios of throughput between the cells of a contest. */

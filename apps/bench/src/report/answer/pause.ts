@@ -2,7 +2,7 @@ import type { FailoverRow, SimulatedAnswers } from '../../studies/simulated/simu
 import { placeOf } from '../document.ts';
 import type { BarGroup, Question } from '../document.ts';
 import { counted, duration, exactMs } from '../format.ts';
-import { systemSlots } from '../systems.ts';
+import { systemNames, systemSlots } from '../systems.ts';
 import { measuredBar, protocolBar, defaultRows } from './answer-source.ts';
 import type { AnswerSource } from './answer-source.ts';
 
@@ -31,13 +31,14 @@ function exactPause({ failovers }: SimulatedAnswers, loss: FailoverRow['loss']):
 }
 
 /**
- * Builds the bars for real failovers. Of built-in systems it shows only the first service and transport, because elections do not depend on the
+ * Builds the bars for real failovers. Of built-in systems it shows only the first service, because elections do not depend on the
  * service.
  */
 function machinePause(measured: AnswerSource['measured']): readonly BarGroup[] {
   const first = measured?.failovers[0];
   if (measured === undefined || first === undefined) return [];
   const { service, transport } = first.system;
+  const transportsDiffer = measured.failovers.some(({ system }) => system.transport !== transport);
   const bars = measured.failovers.flatMap(({ system, gapMs, trials }) => {
     if (gapMs === undefined) return [];
     const figure = measuredBar(
@@ -45,8 +46,9 @@ function machinePause(measured: AnswerSource['measured']): readonly BarGroup[] {
       duration,
       gapMs.median,
     );
-    if (system.name !== undefined) return [{ label: system.name, slot: systemSlots(measured)(system), ...figure }];
-    return system.service === service && system.transport === transport ? [protocolBar(system.protocol, figure)] : [];
+    if (system.name !== undefined || transportsDiffer)
+      return [{ label: systemNames(measured)(system), slot: systemSlots(measured)(system), ...figure }];
+    return system.service === service ? [protocolBar(system.protocol, figure)] : [];
   });
   const label = `${losses.killed}, ${counted(first.trials.length, 'trial')}`;
   return bars.length === 0 ? [] : [{ label, source: placeOf(measured), unit: 'ms', bars }];

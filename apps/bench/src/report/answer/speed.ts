@@ -6,7 +6,8 @@ import { measuredBar, protocolBar, defaultRows, collapseEqual } from './answer-s
 import type { AnswerSource } from './answer-source.ts';
 import { contestsOf } from './contests.ts';
 import type { Contest } from './contests.ts';
-import { inconclusiveText, lackingRounds, speedRatios } from './inconclusive.ts';
+import { inconclusiveText, isResolved, lackingRounds, speedRatios } from './inconclusive.ts';
+import { flaggedName } from '../systems.ts';
 
 /** Builds the chart of speed under a stable leader. */
 export function speedQuestion({ measured, exact }: AnswerSource): Question | undefined {
@@ -17,7 +18,24 @@ export function speedQuestion({ measured, exact }: AnswerSource): Question | und
   return { kind: 'question', question: 'How fast is it while the leader is alive?', groups, ...(note !== undefined && { note }) };
 }
 
-function rateBars({ cells, operations, nameOf, slotOf, source }: Contest): BarGroup {
+/** Builds the chart of the median latency. */
+export function latencyQuestion({ measured }: AnswerSource): Question | undefined {
+  const contests = measured === undefined ? [] : contestsOf(measured, () => true);
+  const groups = contests.map(({ cells, operations, setting, nameOf, slotOf, source }): BarGroup => {
+    const bars = cells.map((cell) => ({
+      label: flaggedName(nameOf(cell), cell.verdict.reasons),
+      slot: slotOf(cell),
+      ...measuredBar(
+        cell.repeats.map(({ p50Ms }) => p50Ms),
+        duration,
+      ),
+    }));
+    return { label: `${capital(operations)}${setting}`, source, unit: 'ms', bars };
+  });
+  return groups.length === 0 ? undefined : { kind: 'question', question: 'What is the median latency under load?', groups };
+}
+
+function rateBars({ cells, operations, setting, nameOf, slotOf, source }: Contest): BarGroup {
   const bars = cells.map((cell) => ({
     label: nameOf(cell),
     slot: slotOf(cell),
@@ -28,7 +46,7 @@ function rateBars({ cells, operations, nameOf, slotOf, source }: Contest): BarGr
     ),
   }));
   const label = operations === 'locks' ? 'Locks acquired and released' : capital(operations);
-  return { label, source, unit: 'per second', bars };
+  return { label: `${label}${setting}`, source, unit: 'per second', bars };
 }
 
 function delayBars({ commits, settings }: NonNullable<AnswerSource['exact']>): BarGroup {
@@ -51,10 +69,10 @@ export function speedSentence({ measured }: AnswerSource): string | undefined {
   const contests = contestsOf(measured);
   const differences = contests.flatMap(differencesIn);
   if (differences.length > 0) return `On ${placeOf(measured)} ${listed(differences)}.`;
-  const parts = contests.map(({ cells, operations }) => {
+  const parts = contests.map(({ cells, operations, setting }) => {
     const rates = cells.map(({ operationsPerSecond }) => operationsPerSecond.median);
     const [least, most] = [figure(Math.min(...rates)), figure(Math.max(...rates))];
-    return `${least === most ? least : `${least} to ${most}`} ${operations}`;
+    return `${least === most ? least : `${least} to ${most}`} ${operations}${setting}`;
   });
   if (parts.length === 0) return undefined;
   const completed = `the clusters completed ${listed(parts)} per second`;
@@ -63,7 +81,7 @@ export function speedSentence({ measured }: AnswerSource): string | undefined {
   if (contests.flatMap(lackingRounds).length > 0)
     return `On ${placeOf(measured)} ${completed}: too few rounds to tell whether they differ.`;
   return ratios.every(({ verdict }) => verdict === 'no-difference')
-    ? `On ${placeOf(measured)} the rounds show no difference in speed: ${completed}.`
+    ? `On ${placeOf(measured)} the rounds ${isResolved(ratios) ? 'show no difference in speed' : 'have not resolved which is faster'}: ${completed}.`
     : `On ${placeOf(measured)} ${completed}, but those with failed operations cannot be compared.`;
 }
 
@@ -72,15 +90,16 @@ export function speedSentence({ measured }: AnswerSource): string | undefined {
  * time, which other load on the machine affects less.
  */
 function differencesIn(contest: Contest): readonly string[] {
-  const { operation, operations } = contest;
+  const { operation, operations, setting } = contest;
   const slower = losersOf(contest, 'operationsPerSecond', 'lower');
   if (slower.length > 0)
     return slower.map(
-      ({ name, winner, ratio }) => `${name} completes ${percentage(1 - ratio)} fewer ${operations} per second than ${winner}`,
+      ({ name, winner, ratio }) =>
+        `${name} completes ${percentage(1 - ratio)} fewer ${operations} per second than ${winner}${setting}`,
     );
   const costlier = losersOf(contest, 'memberCpuSeconds', 'higher');
   return costlier.map(
-    ({ name, winner, ratio }) => `${name} needs ${percentage(ratio - 1)} more CPU time per ${operation} than ${winner}`,
+    ({ name, winner, ratio }) => `${name} needs ${percentage(ratio - 1)} more CPU time per ${operation} than ${winner}${setting}`,
   );
 }
 

@@ -85,6 +85,8 @@ export function isMeasured(result: { readonly format: string }): result is Bench
 /** The settings of a run. */
 export interface RunSettings {
   readonly quick: boolean;
+  /** True for `compare --matrix`. */
+  readonly matrix?: boolean;
   readonly members: number;
   readonly repeats: number;
   /** The duration of one measurement, excluding its warm-up. */
@@ -113,6 +115,8 @@ export interface WarmUpSettings {
   readonly windows: number;
   readonly slopeLimit: number;
   readonly mostSeconds: number;
+  /** If present, a system counts as steady after this many operations, whatever the slope. */
+  readonly operations?: number;
 }
 
 /** The thresholds above which a measurement is flagged. */

@@ -4,6 +4,8 @@ export const faultStudyFormat = 'quorate-bench-faults/1';
 /** Systems under faults, in virtual time. Times are milliseconds. */
 export interface FaultStudy {
   readonly settings: FaultSettings;
+  /** True if the user interrupted the runs in virtual time, so that cells are missing. */
+  readonly interrupted?: boolean;
   /** The systems that have figures. */
   readonly systems: readonly FaultSystem[];
   readonly faults: readonly FaultRow[];

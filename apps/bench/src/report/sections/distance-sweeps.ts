@@ -63,14 +63,14 @@ export function atFirstPoint(result: BenchResult): BenchResult {
   return { ...result, groups: result.groups.filter(({ cells }) => cells.some((id) => ids.has(id))) };
 }
 
-/** Says which point of a sweep the summary shows. Returns undefined without a sweep. */
+/** Says which point of a sweep has all measurements. Returns undefined without a sweep. */
 export function sweepSentence({ measured }: { readonly measured?: BenchResult | undefined }): string | undefined {
   const point = [members, valueSize].flatMap((one) => {
     const [first, second] = valuesOf(measured?.cells ?? [], one);
     return first === undefined || second === undefined ? [] : [one.text(first)];
   });
   if (point.length === 0) return undefined;
-  return `Only the first point of the sweep, ${point.join(' with ')}, is in the summary and has failovers and latency against load.`;
+  return `Only the first point of the sweep, ${point.join(' with ')}, has failovers and latency against load.`;
 }
 
 /** Builds the section with a table and two charts for each load and swept setting. Returns undefined without a sweep. */

@@ -1,13 +1,17 @@
+import { at } from '@quorate/interface';
 import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
 import { byteSize, counted, exactMs } from '../../report/format.ts';
 import type { Distance, LoopSettings, ProtocolOptions, SystemUnderTest } from '../../report/result/cell.ts';
 import { optionEntries } from '../../systems/option-entries.ts';
 import { handOverWaiters } from '../../measure/workload/lock-workload.ts';
 import { serviceOf } from '../../measure/workload/workload.ts';
+import { sharesProcess } from '../../report/systems.ts';
 
 /** The user's choices for a comparison. */
 export interface CompareChoices {
   readonly systems: readonly SystemDescription[];
+  /** Systems that run only the first workload, and have no failovers. */
+  readonly extraSystems?: readonly SystemDescription[];
   /** True if reports call the systems by their names, and not by their parts. */
   readonly isNamed: boolean;
   readonly workloads: readonly WorkloadDescription[];
@@ -80,24 +84,26 @@ function distanceText({ roundTripMs, leader }: Distance): string {
   return roundTripMs === undefined ? `leader in ${leader}` : `round trips of ${exactMs(roundTripMs)}`;
 }
 
-/** Plans one contest for each combination of durability, workload and kind of loop. */
+/** Plans one contest for each combination of durability, sharing of a process, workload and kind of loop. */
 export function planCompare(choices: CompareChoices): ComparePlan {
   const serviceFor = ({ workload, own }: WorkloadDescription): 'kv' | 'lock' => (own === undefined ? serviceOf(workload) : 'kv');
   const systems = [...new Set(choices.workloads.map(serviceFor))].flatMap((service) => systemsOf(choices, service));
   // The closed loop comes first, because it gives the open loop its rate.
   const loops = ['closed', 'open'].filter((kind) => choices.loops.includes(kind));
-  const contests = (['synced', 'memory'] as const).flatMap((durability) => {
-    const equal = systems.filter(({ system }) => system.durability === durability);
-    if (equal.length === 0) return [];
-    return choices.workloads.flatMap((load) => {
-      const ofService = equal.filter(({ system }) => (system.service ?? 'kv') === serviceFor(load));
-      if (load.own === undefined && load.workload === 'lock-handover') return [handOverContest(durability, ofService)];
+  const extra = { ...choices, systems: choices.extraSystems ?? [] };
+  const contests = ['synced', 'memory', 'synced-one-process', 'memory-one-process'].flatMap((terms) => {
+    return choices.workloads.flatMap((load, i) => {
+      const ofService = [...systems, ...(i === 0 ? systemsOf(extra, serviceFor(load)) : [])].filter(
+        ({ system }) => termsOf(system) === terms && (system.service ?? 'kv') === serviceFor(load),
+      );
+      if (ofService.length === 0) return [];
+      if (load.own === undefined && load.workload === 'lock-handover') return [handOverContest(terms, ofService)];
       return loops.map((kind): PlannedContest => {
         const how = kind === 'closed' ? `closed loop with ${choices.inFlight} in flight` : 'open loop';
         return {
           ...load,
-          id: `${durability}-${load.workload}-${kind}`,
-          text: `${load.workload}, ${how}, ${durabilityText(durability, ofService)}`,
+          id: `${terms}-${load.workload}-${kind}`,
+          text: `${load.workload}, ${how}, ${termsText(ofService)}`,
           systems: ofService,
           loop: loopOf(kind, choices),
         };
@@ -107,20 +113,27 @@ export function planCompare(choices: CompareChoices): ComparePlan {
   return { contests, systems };
 }
 
-function durabilityText(durability: 'synced' | 'memory', systems: readonly PlannedSystem[]): string {
-  if (systems.some(({ system }) => system.name !== undefined)) return durability === 'synced' ? 'durable' : 'not durable';
-  return durability === 'synced' ? 'synced' : 'in memory';
+/** Systems are ranked only against those that give up as much for their speed. */
+function termsOf(system: SystemUnderTest): string {
+  return `${system.durability}${sharesProcess(system) ? '-one-process' : ''}`;
+}
+
+function termsText(systems: readonly PlannedSystem[]): string {
+  const { system } = at(systems, 0);
+  const words =
+    system.name === undefined ? { synced: 'synced', memory: 'in memory' } : { synced: 'durable', memory: 'not durable' };
+  return `${words[system.durability]}${sharesProcess(system) ? ', one process' : ''}`;
 }
 
 /**
  * Plans the lock handover contest. It uses HTTP, the only API that wakes waiting clients, and one operation in flight, because a
  * lock has one holder.
  */
-function handOverContest(durability: 'synced' | 'memory', systems: readonly PlannedSystem[]): PlannedContest {
+function handOverContest(terms: string, systems: readonly PlannedSystem[]): PlannedContest {
   const client = 'HTTP/1.1, a connection for each client';
   return {
-    id: `${durability}-lock-handover`,
-    text: `lock-handover, ${handOverWaiters} waiters, ${durabilityText(durability, systems)}`,
+    id: `${terms}-lock-handover`,
+    text: `lock-handover, ${handOverWaiters} waiters, ${termsText(systems)}`,
     workload: 'lock-handover',
     systems: systems.map((planned) => ({ ...planned, system: { ...planned.system, door: 'http', client } })),
     loop: { kind: 'closed', inFlight: 1 },
@@ -156,7 +169,9 @@ function systemsOf(choices: CompareChoices, service: 'kv' | 'lock'): readonly Pl
     const storage = durable ? 'file' : 'memory';
     const system: SystemUnderTest = {
       product: 'quorate',
-      label: isNamed ? name : [protocol, transport, ...(durable ? [] : ['memory']), ...marks].join(' · '),
+      label: isNamed
+        ? name
+        : [protocol, sharesProcess(parts) ? 'one process' : transport, ...(durable ? [] : ['memory']), ...marks].join(' · '),
       ...(isNamed && { name }),
       version,
       protocol,

@@ -17,6 +17,7 @@ import type { WorkloadSizes } from '../../measure/workload/workload.ts';
 import { failoverTimes } from './failover-times.ts';
 import type { Contestant, Stage } from '../../measure/under-load.ts';
 import { isDisturbed } from '../../measure/statistics/verdict.ts';
+import { sharesProcess } from '../../report/systems.ts';
 
 /** The system whose leader is killed repeatedly, and the load that it runs meanwhile. */
 export interface FailoverOptions extends WorkloadDescription {
@@ -63,6 +64,7 @@ export async function measureFailover(run: BenchRun, options: FailoverOptions): 
     run.notMeasured.push({ what: `${study} of ${system.label}`, why });
   };
   if (system.members < 3) return leaveOut('fewer than three members have no majority without their leader');
+  if (sharesProcess(system)) return leaveOut('its members share a process, so none can be killed alone');
   if (system.durability === 'memory')
     return leaveOut('a member that is not durable loses its data when killed, and cannot rejoin');
   try {

@@ -121,7 +121,8 @@ export function expectedSteps({ contests, systems }: ComparePlan, settings: RunS
   ];
 }
 
-function contestantOf(
+/** Says how to start a system with the state of a workload, and how to reach it. */
+export function contestantOf(
   { directory, settings: timing, hosts }: BenchRun,
   { hangMs }: CompareOptions,
   { key, system, description }: PlannedSystem,

@@ -1,5 +1,5 @@
 import type { WorkloadDescription } from '../../config/describe-config.ts';
-import { transportNames } from '../../config/part-names.ts';
+import { socketTransports } from '../../config/part-names.ts';
 import { underLoad, warmUp } from '../../measure/under-load.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
 import { attemptStep } from '../../measure/record-failure.ts';
@@ -37,7 +37,7 @@ export async function measureDetectors(run: BenchRun, options: DetectorOptions):
   const { contestant, inFlight, workload } = options;
   const { system } = contestant;
   const { label } = system;
-  const transport = transportNames.includes(system.transport) ? system.transport : 'tcp';
+  const transport = socketTransports.includes(system.transport) ? system.transport : 'tcp';
   const load = `${workload} of ${label}, ${inFlight} in flight`;
   if (settings.detectorSeconds === 0) {
     run.notMeasured.push({ what: 'failure detectors', why: 'disabled by --detector-seconds 0' });

@@ -1,6 +1,6 @@
 import { usageExit } from '../../cli/exit-codes.ts';
 import { compareFlags, integer, list, studyFlags } from '../../cli/flag-tables.ts';
-import { transportNames } from '../../config/part-names.ts';
+import { socketTransports } from '../../config/part-names.ts';
 import { defaultRate, faultStudyFormat } from '../../report/result/fault-study.ts';
 import type { FaultStudy } from '../../report/result/fault-study.ts';
 import { Refusal } from '../virtual/study.ts';
@@ -71,11 +71,12 @@ export const faultsStudy: VirtualStudy<FaultStudy> = {
         placeholder: 'URL',
         help: 'the playground that the runs of the report link to',
       },
-      list('real', transportNames, 'also run the network faults on real processes, over these transports', ''),
+      list('real', socketTransports, 'also run the network faults on real processes, over these transports', ''),
       ...studyFlags,
     ],
     notes: [
-      'The report has a heat map, and says where the systems differ, and why. The default run takes two minutes of CPU time.',
+      'The report has a heat map, and says where the systems differ, and why. The default run takes about seven minutes of CPU time.',
+      'Ctrl-C reports the cells that are complete.',
       'Exit codes: 0 success, 1 a system is faulty, 64 usage, 65 invalid config, 70 internal error, 74 file error, 130 interrupted.',
       '',
       'Example: quorate-bench faults --html faults.html',

@@ -18,7 +18,7 @@ export interface FaultExperiments extends Pick<FaultPlan, 'load'> {
   readonly settings: Omit<FaultSettings, 'members'>;
 }
 
-/** Runs each system under each fault with the same seeds. The largest cluster comes first. Rejects with `Interrupted`. */
+/** Runs each system under each fault with the same seeds. The largest cluster comes first. An interruption keeps the complete cells. */
 export async function runFaults(trials: Trials, { systems, faults, load, ...given }: FaultExperiments): Promise<FaultStudy> {
   const clusters = given.clusters.toSorted((a, b) => b.members - a.members);
   const settings = { ...given.settings, members: clusters[0]?.members ?? 0 };
@@ -31,11 +31,12 @@ export async function runFaults(trials: Trials, { systems, faults, load, ...give
     const text = `${name}, ${cluster.members} members, seed`;
     return systems.flatMap((system) => seeds.map((seed) => ({ ...plan, system, seed, text: `${text} ${seed}` })));
   });
-  const found = await trials.map<(typeof plans)[number], FaultAnswer>('fault', plans, secondsPerTrial);
+  const found = await trials.map<(typeof plans)[number], FaultAnswer>('fault', plans, secondsPerTrial, { keepsPartial: true });
+  const { interrupted } = trials.run.children;
   const cellOf = (system: SystemDescription, row: number): FaultCell[] => {
     const runs = found.flatMap(({ plan, answer }) => (plan.system === system && plan.row === row && answer.run) || []);
     const typical = runs.toSorted((a, b) => a.figures.pauseMs - b.figures.pauseMs)[runs.length >> 1];
-    if (typical === undefined) return [];
+    if (typical === undefined || runs.length < seeds.length) return [];
     const { link, traceHash, timeline } = typical;
     const { name = '', cluster } = rows[row] ?? {};
     // A step of the user's that names an absent member would otherwise pass for a fault that the system survived.
@@ -57,10 +58,13 @@ export async function runFaults(trials: Trials, { systems, faults, load, ...give
   };
   return {
     settings,
+    ...(interrupted && { interrupted }),
     systems: systems.flatMap(systemOf),
-    faults: rows.map(({ name, fault: { label, text }, cluster: { members, distance } }, row) => {
-      const sites = distance && { sites: distance.placement, leader: distance.leader };
-      return { name, label, text, members, ...sites, cells: systems.flatMap((system) => cellOf(system, row)) };
-    }),
+    faults: rows
+      .map(({ name, fault: { label, text }, cluster: { members, distance } }, row) => {
+        const sites = distance && { sites: distance.placement, leader: distance.leader };
+        return { name, label, text, members, ...sites, cells: systems.flatMap((system) => cellOf(system, row)) };
+      })
+      .filter(({ cells }) => !interrupted || cells.length > 0),
   };
 }

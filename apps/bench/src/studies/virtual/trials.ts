@@ -33,12 +33,14 @@ export class Trials {
 
   /**
    * Runs the plans of one kind of trial, and returns each with its answer, in their order. A
-   * system that throws or hangs is added to `leftOut`, and none of its answers is returned. Rejects with `Interrupted`.
+   * system that throws or hangs is added to `leftOut`, and none of its answers is returned. Rejects with `Interrupted`, unless
+   * `keepsPartial` asks for the answers so far.
    */
   async map<Plan extends TrialPlan, Answer>(
     trial: TrialKind,
     plans: readonly Plan[],
     secondsEach: number,
+    { keepsPartial = false }: { readonly keepsPartial?: boolean } = {},
   ): Promise<readonly TrialRequests<Plan, Answer>[TrialKind][]> {
     const answers = new Map<Plan, Answer>();
     const names = new Set(plans.map(({ system }) => system.name));
@@ -46,9 +48,16 @@ export class Trials {
     const work = async (): Promise<void> => {
       for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await this.runSystem(trial, next, answers);
     };
+    const unlessKept = (error: unknown): void => {
+      if (!keepsPartial || !(error instanceof Interrupted)) throw error;
+    };
     this.run.progress.expect(plans.length, secondsEach);
-    await Promise.all(Array.from({ length: Math.min(availableParallelism() + 1, waiting.length) }, work));
-    return plans.flatMap((plan) => (this.isFaulty(plan.system) ? [] : [{ plan, answer: answers.get(plan) as Answer }]));
+    await Promise.all(
+      Array.from({ length: Math.min(availableParallelism() + 1, waiting.length) }, () => work().catch(unlessKept)),
+    );
+    return plans.flatMap((plan) =>
+      this.isFaulty(plan.system) || !answers.has(plan) ? [] : [{ plan, answer: answers.get(plan) as Answer }],
+    );
   }
 
   /** True if a trial of the system has failed, or the workload that all systems share. */

@@ -10,27 +10,43 @@ import { FinalReply, reportFatal, serveRequests } from '../../measure/child/serv
 import { serviceOf } from '../../measure/workload/workload.ts';
 import { delayedTransport } from '../distance/delayed-transport.ts';
 import { whyNoFailover } from '../no-failover.ts';
-import type { MemberReport, MemberRequests, MemberStart, PeerRoundTrips } from './member-requests.ts';
+import type { MemberReport, MemberRequests, MemberStart, PeerRoundTrips, ProcessRequests } from './member-requests.ts';
 import { withoutDuties } from './without-duties.ts';
+import type { Handlers } from '../../measure/child/serve-requests.ts';
+import { sharesProcess } from '../../report/systems.ts';
 
-// The process of one member of `compare`. It runs the workload's service, with the parts of the system.
+// The process of a member of `compare`, or of all members if their transport is `memory`. Each runs the workload's service, with the
+// parts of the system.
 
-let running: ServiceContext | undefined;
-let noFailover: string | undefined;
-let roundTripsMs: PeerRoundTrips | undefined;
-let step = 'importing the config';
+interface MemberState {
+  running?: ServiceContext;
+  noFailover?: string | undefined;
+  roundTripsMs?: PeerRoundTrips | undefined;
+  step: string;
+}
 
-serveRequests<MemberRequests>({
-  start: (start) => void runMember(start).then((code) => process.exit(code), reportFatal),
-  place: (placed) => void (roundTripsMs = placed),
-  transfer: async (name) => void (await running?.replica.transferLeadership?.(name)),
-  report,
-  whyNoFailover: () => noFailover ?? '',
-  metrics: () => running?.metrics.render() ?? '',
-  crash: () => new FinalReply(report()),
+const members = new Map<string, MemberState>();
+
+serveRequests<ProcessRequests>({
+  ...handlersOf(''),
+  forMember: ({ name, what, plan }) => handlersOf(name)[what](plan as never),
 });
 
-function report(): MemberReport {
+function handlersOf(name: string): Handlers<MemberRequests> {
+  const state = members.get(name) ?? { step: 'importing the config' };
+  members.set(name, state);
+  return {
+    start: (start) => void runMember(start, state).then((code) => process.exit(code), reportFatal),
+    place: (placed) => void (state.roundTripsMs = placed),
+    transfer: async (target) => void (await state.running?.replica.transferLeadership?.(target)),
+    report: () => report(state),
+    whyNoFailover: () => state.noFailover ?? '',
+    metrics: () => state.running?.metrics.render() ?? '',
+    crash: () => new FinalReply([...members.values()].map(report).reduce((a, b) => (b.ordinal > a.ordinal ? b : a))),
+  };
+}
+
+function report({ running, step }: MemberState): MemberReport {
   if (running === undefined) return { problem: step, isSettled: false, last: 0, applied: 0, ordinal: 0, malformed: 0 };
   const { settled, core, applied, ordinal, counters } = running.replica.status();
   const { healthy, reason } = running.health();
@@ -38,11 +54,11 @@ function report(): MemberReport {
   return { ...(!healthy && { problem: reason }), isSettled: settled, last: core?.last ?? 0, applied, ordinal, malformed };
 }
 
-async function runMember(start: MemberStart): Promise<number> {
+async function runMember(start: MemberStart, state: MemberState): Promise<number> {
   const { config, name, builtIn } = start.system;
-  ({ roundTripsMs } = start);
+  state.roundTripsMs = start.roundTripsMs;
   if (start.protocolOptions !== undefined)
-    noFailover = whyNoFailover(
+    state.noFailover = whyNoFailover(
       await builtInCore(builtIn.protocol, { ...start.protocolOptions, ...start.timers }),
       start.members.length,
     );
@@ -52,17 +68,17 @@ async function runMember(start: MemberStart): Promise<number> {
     ...service,
     createStateMachine: (context) => {
       const machine = service.createStateMachine(context);
-      step = 'opening the storage and the transport';
+      state.step = 'opening the storage and the transport';
       return start.isQuiet ? withoutDuties(machine) : machine;
     },
     openDoors: async (context) => {
       const listeners = start.isQuiet ? [] : await service.openDoors(context);
-      running = context;
+      state.running = context;
       return listeners;
     },
   };
   // The environment is empty, so that variables such as ETCD_NAME cannot change the member.
-  return runService(definition, { argv: start.argv, env: {}, parts: partsOf(system, start) });
+  return runService(definition, { argv: start.argv, env: {}, parts: partsOf(system, start, state) });
 }
 
 async function serviceFor({ workload, own }: MemberStart): Promise<ServiceDefinition> {
@@ -84,27 +100,28 @@ async function serviceFor({ workload, own }: MemberStart): Promise<ServiceDefini
 }
 
 /** Returns the parts that replace those of the flags. */
-function partsOf(system: System, start: MemberStart): ServiceParts {
+function partsOf(system: System, start: MemberStart, state: MemberState): ServiceParts {
   const { protocol, transport, storage } = servicePartsOf(system, start);
-  const delayed = start.roundTripsMs && atDistance(transport ?? ((listen) => builtInTransport(start, listen)));
-  const connect = delayed ?? transport;
+  const direct: CreateTransport = transport ?? ((listen) => builtInTransport(start, listen));
+  // A service refuses the transport memory of its flags, because it takes the other members to be in other processes.
+  const connect = start.roundTripsMs ? atDistance(direct, state) : sharesProcess(start.system.builtIn) ? direct : transport;
   return {
     ...(protocol && {
       async protocol() {
-        const created = await creating('core', protocol);
-        noFailover = whyNoFailover(created.core, start.members.length);
+        const created = await creating(state, 'core', protocol);
+        state.noFailover = whyNoFailover(created.core, start.members.length);
         return created;
       },
     }),
-    ...(connect && { transport: (listen, host) => creating('transport', () => connect(listen, host)) }),
-    ...(storage && { storage: (directory, host) => creating('storage', () => storage(directory, host)) }),
+    ...(connect && { transport: (listen, host) => creating(state, 'transport', () => connect(listen, host)) }),
+    ...(storage && { storage: (directory, host) => creating(state, 'storage', () => storage(directory, host)) }),
   };
 }
 
 type CreateTransport = Required<ServiceParts>['transport'];
 
-function atDistance(create: CreateTransport): CreateTransport {
-  const roundTripMs = (url: string): number => roundTripsMs?.[url] ?? 0;
+function atDistance(create: CreateTransport, state: MemberState): CreateTransport {
+  const roundTripMs = (url: string): number => state.roundTripsMs?.[url] ?? 0;
   return async (listen, host) => delayedTransport(await create(listen, host), { roundTripMs, ends: 'both' });
 }
 
@@ -117,11 +134,11 @@ async function builtInTransport({ system }: MemberStart, listen: readonly string
 }
 
 /** Creates a part. A failure goes to the bench directly, because the service would report it as a bug of its own. */
-async function creating<Part>(field: string, create: () => Promise<Part>): Promise<Part> {
-  step = `creating the ${field}`;
+async function creating<Part>(state: MemberState, field: string, create: () => Promise<Part>): Promise<Part> {
+  state.step = `creating the ${field}`;
   try {
     const part = await create();
-    step = 'opening the storage and the transport';
+    state.step = 'opening the storage and the transport';
     return part;
   } catch (error) {
     reportFatal(partFault(error));

@@ -49,8 +49,16 @@ export interface MemberRequests {
   whyNoFailover: { readonly plan: undefined; readonly answer: string };
   /** Returns the member's metrics, in the Prometheus text format. */
   metrics: { readonly plan: undefined; readonly answer: string };
-  /** Returns a last report, and kills the process with SIGKILL. */
+  /** Returns a last report of the process's most advanced member, and kills the process with SIGKILL. */
   crash: { readonly plan: undefined; readonly answer: MemberReport };
+}
+
+/** Adds the request that addresses one of several members in a process. */
+export interface ProcessRequests extends MemberRequests {
+  forMember: {
+    readonly plan: { readonly name: string; readonly what: keyof MemberRequests; readonly plan: unknown };
+    readonly answer: unknown;
+  };
 }
 
 /** A member's process. On another host, its `pid` is 0. */

@@ -22,6 +22,8 @@ import { memberFlags } from '../processes/member-process.ts';
 import type { ClusterPlan, MemberPlan } from '../processes/member-process.ts';
 import type { Member, MemberReport, MemberRequests } from './member-requests.ts';
 import { bundled } from '../../measure/child/bundled.ts';
+import { sharesProcess } from '../../report/systems.ts';
+import { sharedProcess } from './shared-process.ts';
 
 /** A cluster of one system, with the state of one workload. */
 export interface SystemClusterOptions {
@@ -73,6 +75,7 @@ class SystemCluster implements FailoverCluster {
   #placement: readonly string[];
   #phase = 'at the start';
   #isClosed = false;
+  #shared: ((name: string) => Member) | undefined;
 
   constructor(options: SystemClusterOptions, plan: ClusterPlan, directory: string) {
     this.#options = options;
@@ -122,11 +125,13 @@ class SystemCluster implements FailoverCluster {
   }
 
   async counters(): Promise<readonly MemberCounters[]> {
-    return (await this.#pages()).map(countersOf);
+    const counters = (await this.#pages()).map(countersOf);
+    // Each member reports the CPU time of its whole process.
+    return this.#shared ? counters.map((one) => ({ ...one, cpuSeconds: one.cpuSeconds / counters.length })) : counters;
   }
 
   pids(): readonly number[] {
-    return [...this.#members.values()].map(({ pid }) => pid).filter((pid) => pid > 0);
+    return [...new Set([...this.#members.values()].map(({ pid }) => pid))].filter((pid) => pid > 0);
   }
 
   async leadership(): Promise<Leadership | undefined> {
@@ -203,7 +208,8 @@ class SystemCluster implements FailoverCluster {
     const guard = { of: 'system', hangMs } as const;
     const child = { module: program, name: `member ${name}`, guard };
     const host = this.#hostOf(name);
-    const member = host?.start(child) ?? new RequestChild<MemberRequests>({ ...child, module });
+    if (sharesProcess(system.builtIn)) this.#shared ??= sharedProcess({ ...child, module });
+    const member = this.#shared?.(name) ?? host?.start(child) ?? new RequestChild<MemberRequests>({ ...child, module });
     this.#members.set(name, member);
     this.#started.set(name, member);
     void member.ended.then((reason) => this.#members.get(name) === member && this.#fail(reason));
@@ -262,6 +268,7 @@ class SystemCluster implements FailoverCluster {
     this.#members.clear();
     const before = await Promise.all(members.map((member) => member.ask('crash', undefined)));
     await Promise.all([stopLoad(), ...members.map((member) => member.close())]);
+    this.#shared = undefined;
     this.#phase = 'after all members were killed and restarted';
     for (const member of this.#plan.members) this.#start(member, true);
     const acknowledged = Math.max(...before.map(({ ordinal }) => ordinal));

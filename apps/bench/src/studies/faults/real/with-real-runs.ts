@@ -15,17 +15,16 @@ const batchSize = 3;
 type Choices = Pick<FaultExperiments, 'systems' | 'faults'> & { readonly transports: readonly string[] };
 type Plan = RealPlan & { readonly cell: FaultCell; readonly text: string };
 
-/** Repeats each cell of a study once on each transport, with real processes. Rejects with `Interrupted`. */
+/** Repeats each cell of a study once on each transport, with real processes. An interruption keeps the runs that have ended. */
 export async function withRealRuns(trials: Trials, study: FaultStudy, choices: Choices): Promise<FaultStudy> {
   const { progress } = trials.run;
   const plans = study.faults.flatMap((row) => plansOf(row, trials, { ...choices, study }));
   const found: (RealFigures | undefined)[] = [];
   progress.expect(Math.ceil(plans.length / batchSize), ((faultUnits + recoveryUnits + 7) * unitOf(study.settings)) / 1000);
-  while (found.length < plans.length) {
+  while (found.length < plans.length && !trials.run.children.interrupted) {
     const batch = plans.slice(found.length, found.length + batchSize);
     progress.begin(`real processes: ${batch[0]?.text}`);
     found.push(...(await Promise.all(batch.map((plan) => attempt(trials, plan)))));
-    if (trials.run.children.interrupted) throw new Interrupted('the command was interrupted');
     progress.done();
   }
   const withReal = (cell: FaultCell): FaultCell => ({
@@ -69,6 +68,7 @@ async function attempt({ run, leftOut }: Trials, { cell: _cell, text, ...plan }:
       (cluster) => runReal(cluster, plan),
     );
   } catch (error) {
+    if (error instanceof Interrupted) return undefined;
     const { name } = plan.system;
     const fault = error instanceof Fault && { fault: { of: error.of, kind: error.kind, name } };
     leftOut.push({ what: `${name}, ${text}`, why: `on real processes, ${(error as Error).message}`, ...fault });
