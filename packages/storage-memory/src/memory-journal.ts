@@ -13,6 +13,7 @@ import type {
 import { checkBatch } from '@quorate/interface/internal';
 import { applyBatch } from './memory-medium.ts';
 import type { MemoryContent, ReplicaContent } from './memory-medium.ts';
+import { ownedEntries } from './payload-blocks.ts';
 
 /** When a flush becomes durable: `inline` before `flush` returns, or `turn` at the end of the event-loop turn. */
 export type MemorySync = 'inline' | 'turn';
@@ -128,7 +129,15 @@ export function recoveredOf(content: ReplicaContent): Recovered {
   const all = { from: log.below, to: log.last };
   const configs = log.slice(all).filter(({ kind }) => kind === 'config');
   const tail = log.slice({ from: Math.max(commit + 1, log.below), to: log.last });
-  return { hardState, snapshot, commit, runs: log.epochs(), tail, configs, damaged: [] };
+  return {
+    hardState,
+    snapshot,
+    commit,
+    runs: log.epochs(),
+    tail: tail.map(ownedEntries),
+    configs: configs.map(ownedEntries),
+    damaged: [],
+  };
 }
 
 /** Returns the result of `Journal.read`. */
@@ -141,7 +150,7 @@ export function readEntries({ log }: ReplicaContent, range: IndexRange, maxBytes
     const part = sliceEntries(run, run.first, run.first + count - 1);
     if (found.length > 0 && payloadBytes(part) > left) break;
     left -= payloadBytes(part);
-    found.push(part);
+    found.push(ownedEntries(part));
     if (count < run.count) break;
   }
   return found;

@@ -1,7 +1,11 @@
 import { at, lastOf, payloadBytes, sameEpoch, sliceEntries } from '@quorate/interface';
 import type { EntryBatch, EpochRun, Index, IndexRange } from '@quorate/interface';
+import { blockBytes, type PayloadBlocks } from './payload-blocks.ts';
 
-/** The log entries by index, as disjoint runs in ascending order. The appended bytes are shared, not copied. */
+/** Smaller runs are shared with the caller. So are all runs of a short log, which would not fill a block. */
+const minCopiedBytes = 16_384;
+
+/** The log entries by index, as disjoint runs in ascending order. */
 export interface MemoryLog {
   /** The lowest log index that is stored. */
   readonly below: Index;
@@ -12,21 +16,26 @@ export interface MemoryLog {
   truncate(from: Index): void;
   /** Removes all entries below index `below`. A lower value than before has no effect. */
   compact(below: Index): void;
-  /** The entries of a range, as runs. */
+  /** The entries of a range, as runs. Their bytes may be overwritten after the next compaction. */
   slice(range: IndexRange): EntryBatch[];
   epochs(): EpochRun[];
-  /** The size of all stored payloads in bytes. */
-  bytes(): number;
 }
 
 /** Creates an empty log. */
-export function createMemoryLog(): MemoryLog {
-  return new Runs();
+export function createMemoryLog(blocks?: PayloadBlocks): MemoryLog {
+  return new Runs(blocks);
 }
 
 class Runs implements MemoryLog {
   below = 1;
   readonly #runs: EntryBatch[] = [];
+  readonly #blocks: PayloadBlocks | undefined;
+  /** The size of the payloads that the last compaction has left, and of all later ones. */
+  #bytes = 0;
+
+  constructor(blocks: PayloadBlocks | undefined) {
+    this.#blocks = blocks;
+  }
 
   get last(): Index {
     return this.#runs.length === 0 ? 0 : lastOf(at(this.#runs, this.#runs.length - 1));
@@ -34,7 +43,10 @@ class Runs implements MemoryLog {
 
   put(run: EntryBatch): void {
     if (run.count === 0 || lastOf(run) < this.below) return;
-    const kept = run.first < this.below ? sliceEntries(run, this.below, lastOf(run)) : run;
+    const given = run.first < this.below ? sliceEntries(run, this.below, lastOf(run)) : run;
+    const bytes = payloadBytes(given);
+    this.#bytes += bytes;
+    const kept = bytes >= minCopiedBytes && this.#bytes > blockBytes ? (this.#blocks?.store(given) ?? given) : given;
     if (kept.first > this.last) {
       this.#runs.push(kept);
       return;
@@ -65,6 +77,8 @@ class Runs implements MemoryLog {
     this.#runs.splice(0, this.#find(below));
     const [first] = this.#runs;
     if (first !== undefined && first.first < below) this.#runs[0] = sliceEntries(first, below, lastOf(first));
+    this.#blocks?.release(below);
+    this.#bytes = this.#runs.reduce((sum, run) => sum + payloadBytes(run), 0);
   }
 
   slice({ from, to }: IndexRange): EntryBatch[] {
@@ -86,12 +100,6 @@ class Runs implements MemoryLog {
       else found.push({ from: run.first, to: lastOf(run), epoch: run.epoch });
     }
     return found;
-  }
-
-  bytes(): number {
-    let bytes = 0;
-    for (const run of this.#runs) bytes += payloadBytes(run);
-    return bytes;
   }
 
   /** Returns the position of the first run that contains `index` or lies above it. */

@@ -14,6 +14,7 @@ import type {
 import { payloadBytes } from '@quorate/interface';
 import { createMemoryLog } from './memory-log.ts';
 import type { MemoryLog } from './memory-log.ts';
+import { PayloadBlocks } from './payload-blocks.ts';
 
 /** A simulated disk, which holds only durable data. It outlives the storages that use it, so that a test can restart a member. */
 export interface MemoryMedium {
@@ -80,7 +81,8 @@ export function memoryMedium(): MemoryMedium {
     sequence: 0,
     met: new Map(),
     shared: undefined,
-    ...emptyReplicaContent(),
+    // Only a plain member gets blocks, because the spare ones of a node's many replicas would add up.
+    ...emptyReplicaContent(new PayloadBlocks()),
   };
   return {
     content,
@@ -92,20 +94,20 @@ export function memoryMedium(): MemoryMedium {
 }
 
 /** Creates the content of a replica that has written nothing. */
-export function emptyReplicaContent(): ReplicaContent {
+export function emptyReplicaContent(blocks?: PayloadBlocks): ReplicaContent {
   return {
     hardState: undefined,
     snapshot: undefined,
     commit: 0,
     grownBytes: 0,
-    log: createMemoryLog(),
+    log: createMemoryLog(blocks),
     snapshots: new Map(),
     partials: new Map(),
     crc32,
   };
 }
 
-/** Makes a batch of one of the medium's replicas durable. Payloads are not copied, because no code changes them. */
+/** Makes a batch of one of the medium's replicas durable. */
 export function applyBatch(medium: MemoryContent, content: ReplicaContent, batch: JournalBatch): void {
   const { log } = content;
   medium.sequence++;
