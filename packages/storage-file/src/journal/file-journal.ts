@@ -4,6 +4,7 @@ import { createBatchEncoder, sizeOf } from '../format/batch-encoder.ts';
 import type { BatchContent, BatchLocation, EncodedBatch } from '../format/batch-encoder.ts';
 import { headerBytes, markBytes } from '../format/batch-format.ts';
 import { checkAppend } from '../format/check-append.ts';
+import { uniformBatch } from '../format/uniform-batch.ts';
 import type { ScrubTarget } from '../scrub/scrub.ts';
 import { segmentTargets, snapshotTargets } from '../scrub/targets.ts';
 import { describeLog } from './describe-log.ts';
@@ -76,7 +77,8 @@ export class FileJournal implements Journal {
     this.#log.open<Recovered>((described) => describeLog(this.#log.state, this.read.bind(this), described), done);
   }
 
-  append(batch: JournalBatch): WriteNumber {
+  append(given: JournalBatch): WriteNumber {
+    const batch = uniformBatch(given);
     const { phase } = this.#log;
     invariant(phase === 'idle' || phase === 'writing' || phase === 'failed', 'append was called on a journal that is not open');
     const crc32 = this.trustsChecksums === true ? undefined : this.#context.disk.crc32;

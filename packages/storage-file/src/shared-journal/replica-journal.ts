@@ -1,6 +1,7 @@
 import { invariant, isFailure } from '@quorate/interface';
 import type { Failure, IncarnationProgress, IndexRange, Journal, JournalBatch, Recovered, WriteNumber } from '@quorate/interface';
 import { checkAppend } from '../format/check-append.ts';
+import { uniformBatch } from '../format/uniform-batch.ts';
 import type { Done } from '../io/whole-file.ts';
 import type { ReadDone } from '../journal/journal-reader.ts';
 import type { Appender, SharedJournal } from './shared-journal.ts';
@@ -40,7 +41,8 @@ export class ReplicaJournal implements Journal, Appender {
     });
   }
 
-  append(batch: JournalBatch): WriteNumber {
+  append(given: JournalBatch): WriteNumber {
+    const batch = uniformBatch(given);
     invariant(this.#phase === 'open', 'append was called on a journal that is not open');
     const crc32 = this.trustsChecksums === true ? undefined : this.shared.crc32;
     this.#below = checkAppend(batch, Math.max(this.#below, this.replica.log.index.below), crc32);
