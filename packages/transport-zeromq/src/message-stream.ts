@@ -34,6 +34,8 @@ export class MessageStream {
   private pending: Uint8Array | undefined;
   private retry: { cancel(): void } | undefined;
   private stopped = false;
+  /** True while frames wait that the owner has flushed. Other frames wait for the next flush, so that they share a message. */
+  private isFlushing = false;
   // Byte positions modulo 2^32: how far we have sent, the peer has acknowledged, we have received, and we have acknowledged.
   private sentTo = 0;
   private peerAcknowledgedTo = 0;
@@ -74,10 +76,18 @@ export class MessageStream {
     this.pending = undefined;
   }
 
-  /** Sends the next message, if there are frames or an acknowledgement to send, and room for them. `sent` calls this again. */
+  /** Sends all queued frames, as soon as there is room for them. */
   flush(): void {
+    this.isFlushing = true;
+    this.proceed();
+  }
+
+  /** Sends the next message, if there are flushed frames or an acknowledgement to send, and room for them. */
+  proceed(): void {
     if (this.stopped || this.pending !== undefined) return;
-    const frames = distance(this.peerAcknowledgedTo, this.sentTo) < windowBytes || this.isLast ? this.next() : none;
+    const hasRoom = distance(this.peerAcknowledgedTo, this.sentTo) < windowBytes || this.isLast;
+    const frames = this.isFlushing && hasRoom ? this.next() : none;
+    this.isFlushing &&= this.queue.bytes > 0 || this.finalFrame !== undefined;
     // An acknowledgement does not wait for the window: if the windows of both ends were full, nothing else could open them.
     if (frames.length > 0 || distance(this.acknowledgedTo, this.receivedTo) >= acknowledgeBytes) this.post(frames);
   }
@@ -94,7 +104,7 @@ export class MessageStream {
     if (taken) {
       this.pending = undefined;
       this.sentMs = this.host.monotonicMs();
-      this.flush();
+      this.proceed();
     } else {
       this.retry = this.host.after(retryMs, () => this.socket.send(pending));
     }

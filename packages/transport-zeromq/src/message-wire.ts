@@ -110,7 +110,7 @@ export class MessageWire implements Wire, SocketHandlers {
     this.connection.heard();
     const problem = this.stream.take(message, (kind, payload) => this.frame(kind, payload));
     if (problem !== undefined) this.fail(problem);
-    else this.stream.flush();
+    else this.stream.proceed();
     this.connection.checkDrained();
     this.connection.settle();
   }

@@ -231,3 +231,14 @@ test('sends a heartbeat ahead of the snapshot chunk of the same turn, in a messa
   expect(one.seen.calls[1]).toBe('frame heartbeat');
   expect(one.seen.frames).toHaveLength(2);
 });
+
+test('frames wait for a flush, even if a message arrives meanwhile', () => {
+  const { network, one, two } = linked();
+  one.transport.send(one.seen.links.get(2) as number, 'control', [Buffer.from('held')]);
+  say(two, 1, 'hello');
+  network.host.run();
+  expect(two.seen.calls.slice(1)).toEqual([]);
+  say(one, 2, 'next');
+  network.host.run();
+  expect(two.seen.calls.slice(1)).toEqual(['frame held', 'frame next']);
+});
