@@ -207,9 +207,11 @@ function guarding<State extends object, Command>(
       if (patch !== undefined) return patch;
       let command = given;
       if (definition.prepare !== undefined || checks.types !== undefined) {
-        const parsed = JSON.parse(decodeText(given) ?? '') as Command;
+        const text = decodeText(given) ?? '';
+        const parsed = JSON.parse(text) as Command;
         const prepared = definition.prepare === undefined ? parsed : definition.prepare(parsed);
-        command = encodeCommand(prepared);
+        const json = jsonOf(prepared, 'command');
+        if (json !== text) command = encodeText(json);
         checks.beforeProposal(prepared);
       }
       checkStack(command, stamp);
