@@ -63,7 +63,7 @@ test('a baseline with other traces is compared row by row, and the CSV keeps the
     csv,
   );
   expect(readFileSync(csv, 'utf8')).toMatch(
-    /^system,fault,seed,availability,pauseMs,p99Ms,elections,bytes,operationsPerSecond,members\n/u,
+    /^system,fault,seed,availability,pauseMs,p99Ms,operationsPerSecond,elections,bytes,members\n/u,
   );
   const changes: Record<string, unknown> = { traceHash: 'other', link: 'other', label: 'other', pauseMs: 7777 };
   const result = JSON.parse(readFileSync(json, 'utf8'), (name, value: unknown) => changes[name] ?? value) as FaultStudy;

@@ -42,7 +42,7 @@ it("measures the guide's config with real processes and in virtual time", async 
   expect(provenance?.config).toBe(readFileSync(configPath('variants'), 'utf8'));
   const rows = ['raft', 'no pre-vote', 'small segments'].flatMap((name) => Array.from({ length: 8 }, () => name));
   expect(read('real.csv').match(/^[^,\n]+/gmu)).toEqual(['system', ...rows]);
-  expect(read('real.csv')).toContain(',stealShare,start\n');
+  expect(read('real.csv')).toContain(',round,start,');
   // Every cluster has its turn before any has its next.
   const turns = cells.flatMap(({ repeats }) => repeats).toSorted((a, b) => a.startedAt.localeCompare(b.startedAt));
   expect(turns.map(({ round }) => round)).toEqual(rows.map((_, i) => Math.floor(i / 3)));

@@ -98,6 +98,7 @@ function cellSeries(result: BenchResult, { id, system, workload, loop, repeats, 
 function repeatRow({ round, operationsPerSecond, p50Ms, p99Ms, counts, cost, disturbance, ...repeat }: Repeat): CsvRow {
   return {
     round: round + 1,
+    ...(repeat.start !== undefined && { start: repeat.start + 1 }),
     startedAt: repeat.startedAt,
     seconds: repeat.measuredSeconds,
     operationsPerSecond,
@@ -113,7 +114,6 @@ function repeatRow({ round, operationsPerSecond, p50Ms, p99Ms, counts, cost, dis
     disturbed: disturbance.reasons.length > 0,
     foreignCpuShare: disturbance.foreignCpuShare,
     stealShare: disturbance.stealShare,
-    ...(repeat.start !== undefined && { start: repeat.start + 1 }),
   };
 }
 

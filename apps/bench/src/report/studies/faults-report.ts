@@ -23,19 +23,7 @@ export const faultsReport: StudyReport<FaultStudy> = {
   rows: ({ faults, settings }) =>
     faults.flatMap(({ name, cells, members = settings.members }) =>
       cells.flatMap(({ system, runs, real }) =>
-        runs.map(({ seed, availability, pauseMs, p99Ms, elections, bytes, ...later }) => ({
-          system,
-          fault: name,
-          seed,
-          availability,
-          pauseMs,
-          p99Ms,
-          elections,
-          bytes,
-          ...later,
-          members,
-          ...realColumns(real),
-        })),
+        runs.map((run) => ({ system, fault: name, ...run, members, ...realColumns(real) })),
       ),
     ),
 };
