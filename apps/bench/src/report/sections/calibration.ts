@@ -4,7 +4,7 @@ import type { Cell } from '../result/cell.ts';
 import type { Block, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { byteSize, duration, figure, percentage, rate, ratioText } from '../format.ts';
-import { isFlawed, systemNames } from '../systems.ts';
+import { isFlawed, marksOf, systemNames } from '../systems.ts';
 import { pointOf } from './distance-sweeps.ts';
 
 /** Section on the speed of the machine itself, and the share of it that the systems use. */
@@ -68,7 +68,7 @@ function fractionTable(result: BenchResult, calibration: Calibration): Block {
   const sync = journalSync(calibration);
   const rows = result.cells.map((cell) => ({
     cells: [
-      systemNames(result)(cell.system),
+      [systemNames(result)(cell.system), ...marksOf(cell.system)].join(', '),
       [cell.workload.name, `${cell.loop.kind} loop`, ...pointOf(result, cell)].join(', '),
       syncShare(cell, sync?.syncsPerSecond),
       loopbackShare(cell, calibration),
