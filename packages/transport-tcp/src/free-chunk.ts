@@ -21,3 +21,8 @@ export function freeChunk({ buffer, length }: Uint8Array): void {
   // A closed port detaches what it is given and drops it. Node 20 has no `ArrayBuffer.prototype.transfer`.
   closedPort.postMessage(undefined, [buffer as ArrayBuffer]);
 }
+
+/** The first detached buffer makes V8 discard all optimised code that uses typed arrays, which costs least before there is any. */
+export function prepareFreeing(): void {
+  if (closedPort === undefined) freeChunk(new Uint8Array(minBytes));
+}

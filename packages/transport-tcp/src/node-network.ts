@@ -6,7 +6,7 @@ import zlib from 'node:zlib';
 import type { Crc32, TransportFailure } from '@quorate/interface';
 import { formatTcpUrl, listenFailure, resolveWith, type Listener, type Lookup, type TcpAddress } from '@quorate/links';
 import { dialOptions } from './dial-options.ts';
-import { freeChunk } from './free-chunk.ts';
+import { freeChunk, prepareFreeing } from './free-chunk.ts';
 import type { Network, Socket, SocketHandlers } from './network.ts';
 import { acceptTls, type AcceptTlsOptions } from './tls/accept-tls.ts';
 import type { Certificates } from './tls/certificates.ts';
@@ -74,6 +74,7 @@ function wrap(
   handlersOf: (wrapped: Socket) => SocketHandlers,
   certificates?: Certificates,
 ): Socket {
+  prepareFreeing();
   let failure = '';
   let tlsProblem: string | undefined;
   // A callback costs a tick, so a write gets none while the kernel accepts the bytes at once.

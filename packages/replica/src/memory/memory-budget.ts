@@ -51,14 +51,14 @@ export class MemoryBudget {
   private readonly unknown = new Set<StateMeter>();
   private reported = noMemory;
   private other = noMemory;
-  private unknownBoundBytes = 0;
+  private unknownBoundBytes: number;
   private unknownUse = noMemory;
   private total = noMemory;
   /** The next measurement is due when commands have used this up, or at `dueMs`. */
-  private creditBytes = 0;
-  private dueMs = 0;
-  private garbageBytes = 0;
-  private lastDurationMs = 0;
+  private creditBytes: number;
+  private dueMs: number;
+  private garbageBytes: number;
+  private lastDurationMs: number;
   /** Set after a slow measurement. `allocated` is the least that the process has held since. */
   private deferred: { allocated: MemoryUse; checkMs: number; readonly untilMs: number } | undefined;
   private examined = { allocated: noMemory, use: noMemory, dueMs: 0 };
@@ -67,6 +67,12 @@ export class MemoryBudget {
     this.source = source;
     this.clock = clock;
     this.limit = this.lowestLimit = source.limit;
+    // V8 infers the kind of a field from its initializer, and would discard optimised code at the first fraction.
+    this.unknownBoundBytes = 0;
+    this.creditBytes = 0;
+    this.dueMs = 0;
+    this.garbageBytes = 0;
+    this.lastDurationMs = 0;
   }
 
   /** True if `use` may change without a further command. */

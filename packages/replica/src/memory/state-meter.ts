@@ -15,7 +15,7 @@ export class StateMeter {
   reported: MemoryUse = noMemory;
   /** True if the state machine does not report its use. `boundBytes` is then the most that it is charged with. */
   isUnknown = false;
-  boundBytes = 0;
+  boundBytes: number;
   /** It is kept only for a state machine that reports its use. */
   readonly window: GrowthWindow = new GrowthWindow();
   private readonly member: Pick<Member<unknown>, 'share' | 'state'> & {
@@ -27,6 +27,8 @@ export class StateMeter {
 
   constructor(member: StateMeter['member']) {
     this.member = member;
+    // With an initializer, V8 would take the field for a small integer, and discard optimised code once it is none.
+    this.boundBytes = 0;
   }
 
   /** Notes the size of a command or a snapshot that the state machine has received. */
