@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { ViteUserConfig } from 'vitest/config';
 import { sourceLoading } from './source-loading.ts';
 
-/** The files that each `--mode` runs. A file's tier follows from what it touches: see docs/internals/testing.md. */
+/** The files that each `--mode` runs. A file's tier follows from what it touches: see tests/README.md. */
 const suffixes: Readonly<Record<string, string>> = {
   test: 'test.ts',
   all: 'test.ts',

@@ -3,7 +3,7 @@ import type { Failure, Index } from '@quorate/interface';
 import { metVersion } from '../format/batch-format.ts';
 
 /**
- * The failure for damage that recovery must not repair by guessing (docs/internals/storage-and-network.md). It names the file, the position and the affected
+ * The failure for damage that recovery must not repair by guessing (INTERNALS.md). It names the file, the position and the affected
  * entries.
  */
 export function corrupt(

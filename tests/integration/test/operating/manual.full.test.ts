@@ -24,7 +24,8 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
 
   async 'docs/guides/kv.md'(shell, next) {
     await storeWithKey(shell, '--listen-native-urls tcp://127.0.0.1:2378');
-    expect(await shell.run(next())).toMatch(/compacted revision 2\nFinished defragmenting/u);
+    expect(await shell.start(next(), /PUT\ngreeting\nhello/u)).toContain('OK\ngreeting\nhello\n');
+    expect(await shell.run(next())).toMatch(/compacted revision 3\nFinished defragmenting/u);
     expect(await shell.start(next(), /"created":true/u)).toContain('"value":"YmFy"');
     const [, program] = /```js\n(.+?)```/su.exec(readFileSync(join(root, 'docs/guides/kv.md'), 'utf8')) ?? [];
     expect(await shell.run(`node --input-type=module <<'END'\n${program}END`)).toContain('true');
@@ -59,6 +60,12 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
     await expect(run(`${learner.join('\n').trim()} --protocol zab`)).rejects.toThrow(/E_PROTOCOL: the cluster runs raft/u);
     await start(learner.join('\n'), ready);
     expect(await run('curl -s http://127.0.0.1:8503/v1/kv/elected?raw')).toContain('yes');
+  },
+
+  async 'docs/guides/spaces.md'({ start, run }, next) {
+    const [, program] = /```js\n(.+?)```/su.exec(readFileSync(join(root, 'docs/guides/spaces.md'), 'utf8')) ?? [];
+    await run(`cat > accounts.mjs <<'END'\n${program}END`);
+    expect(await start(next(), /ann has 5\./u)).toContain('Together they have 10.');
   },
 
   async 'docs/guides/table.md'({ start, run, stopAll }, next) {
