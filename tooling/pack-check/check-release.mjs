@@ -3,6 +3,7 @@ import { tryBundles } from './bundles.mjs';
 import { installConsumers, tryConsumers } from './consumers.mjs';
 import { inspectTarball } from './inspect-tarball.mjs';
 import { tryJest } from './jest-recipes.mjs';
+import { writeLocalTarballs } from './local-tarballs.mjs';
 import { tryGitUrl, tryOnePackage } from './one-package.mjs';
 import { tryPackageManagers } from './package-managers.mjs';
 import { publicPackages, readManifest } from './public-packages.mjs';
@@ -10,6 +11,7 @@ import { trySmallMember } from './small-member.mjs';
 import { stageRelease } from './stage.mjs';
 import { packAll, packBundle, tarballOf } from './tarballs.mjs';
 import { tryTwoReleases } from './two-releases.mjs';
+import { tryWalkthroughs } from './walkthroughs.mjs';
 
 /**
  * Runs all checks before a release, for the public packages of a tree. `directory` is an empty folder outside the tree.
@@ -28,6 +30,15 @@ export async function checkRelease(root, directory) {
 /** Runs the checks that need no registry. Like {@link checkRelease}, it leaves the tarballs in the folder `tarballs` of `directory`. */
 export async function checkOffline(root, directory) {
   return (await checkTarballs(root, directory, () => [])).map(withProblemList);
+}
+
+/** Packs, and follows only the tutorial and the complete loop. */
+export async function checkWalkthroughs(root, directory) {
+  const [stage, tarballs] = [join(directory, 'stage'), join(directory, 'unchecked-tarballs')];
+  const problem = (await stageRelease(root, stage)) ?? (await packAll(stage, tarballs));
+  if (problem !== undefined) return [{ title: 'builds and packs', problems: [problem] }];
+  writeLocalTarballs({ tarballs, packages: publicPackages(root) }, join(directory, 'packed'));
+  return (await tryWalkthroughs({ root, stage, directory })).map(withProblemList);
 }
 
 function withProblemList({ problem, ...result }) {
@@ -71,6 +82,7 @@ async function tryWithNpm(within) {
     ...(await trySmallMember(within('member'))),
     ...(await tryPackageManagers(within('member'))),
     ...(await tryJest(within('member'))),
+    ...(await tryWalkthroughs(within('member'))),
   ];
   const others = async () => [...(await tryTwoReleases(within('registry'))), ...(await tryBundles(within('consumers')))];
   return (await Promise.all([installWithNpm(), others()])).flat();

@@ -8,16 +8,16 @@ import { commandLine } from '../setup/child.mjs';
  *
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ cwd: string, env?: NodeJS.ProcessEnv, limitMs: number }} options
+ * @param {{ cwd: string, env?: NodeJS.ProcessEnv, limitMs: number, killSignal?: NodeJS.Signals }} options
  * @returns {Promise<{ output: string, problem: string | undefined }>}
  */
-export function runChild(command, args, { cwd, env = process.env, limitMs }) {
+export function runChild(command, args, { cwd, env = process.env, limitMs, killSignal = 'SIGKILL' }) {
   const options = {
     cwd,
     // The output is compared as plain text, but some tools add colours in CI.
     env: { ...env, NO_COLOR: '1', FORCE_COLOR: '0' },
     timeout: limitMs,
-    killSignal: 'SIGKILL',
+    killSignal,
     maxBuffer: 1 << 26,
   };
   return new Promise((resolve) => {

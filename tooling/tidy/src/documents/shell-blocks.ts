@@ -20,7 +20,7 @@ export function shellBlocks(files: readonly SourceFile[]): readonly Finding[] {
 
 function problemOf(marker: string, page: string, files: readonly SourceFile[]): string | undefined {
   if (/^not run: \S/u.test(marker)) return undefined;
-  const [, path] = /^run by (\S+\.(?:test|nightly|interop)\.ts)$/u.exec(marker) ?? [];
+  const [, path] = /^run by (\S+\.(?:test|nightly|interop)\.ts|tooling\/pack-check\/\S+\.mjs)$/u.exec(marker) ?? [];
   if (path === undefined) return 'a shell block needs <!-- run by path/to/file.test.ts --> or <!-- not run: REASON --> before it';
   const test = files.find((file) => file.path === path);
   if (test === undefined) return `is run by ${path}, which does not exist`;
