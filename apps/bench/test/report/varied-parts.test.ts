@@ -4,6 +4,7 @@ import { parseCommandLine } from '../../src/cli/command-line.ts';
 import { compareChoices } from '../../src/cli/compare-command.ts';
 import { runSettings } from '../../src/cli/run-settings.ts';
 import { buildGroup } from '../../src/measure/build-group.ts';
+import { matrixDocument } from '../../src/report/matrix/matrix-document.ts';
 import { markdownReport } from '../../src/report/markdown.ts';
 import { answersOnly, reportDocument } from '../../src/report/report-document.ts';
 import type { SystemUnderTest } from '../../src/report/result/cell.ts';
@@ -68,6 +69,10 @@ test('the matrix has all combinations, and marks those that are no real clusters
   expect(rows.join()).toBe(',,,,,,‡,‡,‡,‡,‡,‡,†,†,†,†‡,†‡,†‡');
   expect(text).toContain('| ZAB · zeromq · file | 500 (500–500) |');
   expect(text).toContain('file: 100 % higher throughput. It is not durable.');
+  expect(text).toMatch(
+    /depend on the transport and the storage[^]*tcp: 50 % lower throughput[^]*memory† ÷ tcp[^]*memory‡ ÷ file/u,
+  );
+  expect(text).not.toContain('are missing');
 });
 
 test('the cost of a choice does not depend on the speed of the machine during each batch', () => {
@@ -81,4 +86,11 @@ test('the cost of a choice does not depend on the speed of the machine during ea
 
 test.each(['--protocols=raft', '--members=3,5', '--slices=1', '--simulated'])('the matrix refuses %s', (flag) => {
   expect(summaryOf(`--matrix ${flag}`)).toMatch(/E_FLAG_.*--matrix/u);
+});
+
+test('the matrix counts the combinations that were still cold, and keeps the caveats of the machine', () => {
+  const cold = { ...model, repeats: [{ ...at(model.repeats, 0), steady: false }] };
+  const warnings = [{ ...at(sample.warnings, 0), cell: undefined, text: 'a busy machine' }];
+  const text = markdownReport(matrixDocument({ ...sample, cells: [cold, cold, cold, cold], warnings } as never));
+  expect(text).toMatch(/out of time for 4\scombinations[^]*a busy machine/u);
 });
