@@ -1,4 +1,5 @@
 import type { Chart } from './chart/chart.ts';
+import type { Network } from './chart/draw-network.ts';
 
 /** Content of a report, independent of its output format. All text is plain: each renderer escapes it. */
 export interface ReportDocument {
@@ -87,8 +88,12 @@ export interface HeatMap {
   readonly kind: 'heat-map';
   readonly question: string;
   readonly columns: readonly string[];
-  /** A cell is undefined if it was not run. */
-  readonly rows: readonly { readonly label: string; readonly cells: readonly (HeatCell | undefined)[] }[];
+  /** A cell is undefined if it was not run. Only HTML draws the network. */
+  readonly rows: readonly {
+    readonly label: string;
+    readonly network?: Network | undefined;
+    readonly cells: readonly (HeatCell | undefined)[];
+  }[];
   readonly note: string;
   /** Explains the links to the playground, which only HTML has. */
   readonly linkNote: string;

@@ -6,6 +6,7 @@ import { defaultRate, outageMs, sizesOf } from '../result/fault-study.ts';
 import type { FaultCell, FaultFigures, FaultRow, Timeline } from '../result/fault-study.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { faultCases, slotIn } from './cases.ts';
+import { faultNetwork } from './fault-network.ts';
 
 /** Below this share of a fault's time, writes have in effect stopped. */
 export const stoppedShare = 0.1;
@@ -40,7 +41,11 @@ export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
     columns: systems.map(({ name }) => name),
     rows: faults
       .filter(({ members = settings.members }) => members === size)
-      .map((row) => ({ label: row.label, cells: systems.map(({ name }, column) => cellOf(row, name, column)) })),
+      .map((row) => ({
+        label: row.label,
+        network: faultNetwork(row.name, size),
+        cells: systems.map(({ name }, column) => cellOf(row, name, column)),
+      })),
     note: position === 0 ? note : '',
     linkNote: `The playground has only small writes, at most 20 per second, and no matrix.${port === undefined ? '' : ` Start it with: ${command}`}`,
   }));

@@ -1,10 +1,18 @@
+import { drawNetwork } from '../chart/draw-network.ts';
 import type { Block, HeatCell, HeatMap } from '../document.ts';
 import { escaped } from './escape.ts';
+
+const legend =
+  'In the pictures, A is the first leader, and a yellow member lacks writes. Dotted links are cut; arrows work one way.';
 
 /** Renders a heat map as a table, whose text says everything that its colors do. CSS shows the run that the URL's fragment names. */
 export function heatMapMarkup({ question, columns, rows, note, linkNote }: HeatMap, markup: (block: Block) => string): string {
   const head = columns.map((name) => `<th scope="col">${escaped(name)}</th>`).join('');
-  const body = rows.map(({ label, cells }) => `<tr><th scope="row">${escaped(label)}</th>${cells.map(cellMarkup).join('')}</tr>`);
+  const body = rows.map(({ label, network, cells }) => {
+    const name =
+      network === undefined ? escaped(label) : `<div class="drawn"><span>${escaped(label)}</span>${drawNetwork(network)}</div>`;
+    return `<tr><th scope="row">${name}</th>${cells.map(cellMarkup).join('')}</tr>`;
+  });
   const table = `<table><thead><tr><td></td>${head}</tr></thead><tbody>\n${body.join('\n')}\n</tbody></table>`;
   const scroll = `<div class="scroll" tabindex="0" role="region" aria-label="${escaped(question)}">${table}</div>`;
   const runs = rows.flatMap(({ cells }) =>
@@ -18,7 +26,9 @@ export function heatMapMarkup({ question, columns, rows, note, linkNote }: HeatM
       return `<aside class="run" id="${escaped(id)}" aria-label="${escaped(heading)}"><div>${close}<h3>${escaped(heading)}</h3>${blocks.map(markup).join('')}${link}</div></aside>`;
     }),
   );
-  const below = [note, runs.length === 0 ? linkNote : ''].join(' ').trim();
+  const below = [note, rows.some(({ network }) => network) ? legend : '', runs.length === 0 ? linkNote : '']
+    .filter(Boolean)
+    .join(' ');
   return `<article class="question heat${columns.length > 3 ? ' wide' : ''}"><h2>${escaped(question)}</h2>${scroll}${below && `<p class="note">${escaped(below)}</p>`}</article>${runs.join('\n')}`;
 }
 

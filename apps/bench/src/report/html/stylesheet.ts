@@ -110,6 +110,9 @@ details .scroll{margin-top:.4rem}
 .heat tbody th{font-weight:500;max-width:none;padding-block:.3rem}
 .heat td{padding:0;text-align:center;border:2px solid var(--card);background:var(--h)}
 .heat td>*{display:block;padding:.4rem .3rem;color:inherit;text-decoration:none;white-space:normal}
+.drawn{display:flex;flex-wrap:wrap;align-items:center;gap:0 .4rem}
+.drawn span{flex:1 1 5rem}
+.network{width:4.25rem;height:4.25rem}
 .heat b{white-space:nowrap}
 .heat em{display:block;font-size:.7rem;font-style:normal}
 .heat a{scroll-margin-block:40vh}

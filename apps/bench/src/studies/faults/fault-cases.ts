@@ -13,6 +13,8 @@ export interface FaultCase {
   readonly steps: (followers: readonly string[], unitMs: number) => readonly Step[];
   /** The fewest members among which the fault is possible. */
   readonly minMembers?: number;
+  /** The member that the picture of a partition marks as lacking writes. */
+  readonly behind?: string;
 }
 
 /** The length of every fault, and of the time after it in which the cluster is still watched, in multiples of T. */
@@ -73,6 +75,7 @@ export const faultCases: Readonly<Record<string, FaultCase>> = {
   'stale-star': {
     label: 'Only a stale follower reaches a quorum',
     text: 'A follower misses writes for 0.3 T. Then the leader is cut off, and the others keep only their link to that follower.',
+    behind: first,
     steps: (followers) => [[0, 'cut', leader, first], [0.3, 'partition', leader], ...cutAmong(followers.slice(1), 0.3)],
   },
   bridge: {
