@@ -80,6 +80,12 @@ function lacksZeromqLoader(tree) {
 async function install(env) {
   const stamp = installStamp();
   if (isInstalled(root, stamp)) return;
+  await installLocked(root, env);
+  writeFileSync(stampFile, stamp);
+}
+
+/** Installs what the lockfile of a workspace lists. Only packages that pnpm has never fetched need a network. */
+export async function installLocked(cwd, env) {
   const args = [
     'install',
     '--frozen-lockfile',
@@ -87,12 +93,11 @@ async function install(env) {
     '--config.confirmModulesPurge=false',
     '--reporter=append-only',
   ];
-  const result = await during('installing dependencies', () => runPnpm(args, { cwd: root, env, capture: true }));
+  const result = await during('installing dependencies', () => runPnpm(args, { cwd, env, capture: true }));
   if (result.code !== 0) {
     process.stderr.write(result.output);
     throw new Problem('pnpm could not install the dependencies.', explainInstall(result.output));
   }
-  writeFileSync(stampFile, stamp);
 }
 
 function explainInstall(output) {

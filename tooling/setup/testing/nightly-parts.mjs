@@ -44,6 +44,7 @@ export const nightlyParts = [
   files('bench', 'apps/bench/', 'tests/interop/'),
   files('benchmarks', 'tests/integration/test/benchmarks/'),
   files('manual', 'tests/integration/test/operating/', 'tests/integration/test/contract/'),
+  files('site', 'tests/browser/'),
   files('examples', 'tests/integration/test/manual/'),
   files('upgrades', 'tests/integration/test/upgrades/'),
   ...['kv', 'lock', 'health', 'table'].map(clients),

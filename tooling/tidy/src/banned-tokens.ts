@@ -134,9 +134,9 @@ function reporter(file: SourceFile, findings: Finding[]): (node: SyntaxNode, mes
   return (node, message) => findings.push({ path: file.path, line: lineAt(file.text, node.start), message });
 }
 
-/** Tools require a default export in their configuration files, and Vitest in a reporter. */
+/** Tools require a default export in their configuration files, Vitest in a reporter, and VitePress in a theme. */
 function isConfig(file: SourceFile): boolean {
-  return /\.(config|reporter)\.(ts|mjs)$/.test(file.path);
+  return /\.(config|reporter)\.(ts|mjs)$|\/\.vitepress\/(config|theme\/index)\.mjs$/.test(file.path);
 }
 
 /** The forbidden name that a node uses, or the empty string. Property names and keys do not count. */

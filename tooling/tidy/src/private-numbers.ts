@@ -25,7 +25,7 @@ const paper = /^P[12][abc]?$/u;
 export function privateNumbers(files: readonly SourceFile[]): readonly Finding[] {
   const findings: Finding[] = [];
   for (const { path, text } of files) {
-    if (path === 'pnpm-lock.yaml' || path.endsWith('/go.sum')) continue;
+    if (path.endsWith('pnpm-lock.yaml') || path.endsWith('/go.sum')) continue;
     for (const match of text.matchAll(number)) {
       const [found] = match;
       const line = lineAt(text, match.index);
