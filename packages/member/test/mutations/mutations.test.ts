@@ -182,8 +182,12 @@ it('no patch is written while a member could not read it', async () => {
   for (const name of ['a', 'b']) await cluster.open(name);
   const transport = cluster.network.transport('memory://c');
   const start = transport.start.bind(transport);
-  transport.start = (handlers, done) =>
-    start({ ...handlers, hello: runtimeCodec.encode({ ...runtimeCodec.decode(handlers.hello), features: undefined }) }, done);
+  transport.start = (handlers, done) => {
+    const hello = runtimeCodec.decode(handlers.hello);
+    if (hello?.kind !== 'hello') throw new Error('The transport was started without a hello.');
+    const { features: _features, ...older } = hello;
+    return start({ ...handlers, hello: runtimeCodec.encode(older) }, done);
+  };
   await cluster.open('c', { transport });
   await cluster.states();
   await cluster.lead('a');
