@@ -91,6 +91,6 @@ test.each(['--protocols=raft', '--members=3,5', '--slices=1', '--simulated'])('t
 test('the matrix counts the combinations that were still cold, and keeps the caveats of the machine', () => {
   const cold = { ...model, repeats: [{ ...at(model.repeats, 0), steady: false }] };
   const warnings = [{ ...at(sample.warnings, 0), cell: undefined, text: 'a busy machine' }];
-  const text = markdownReport(matrixDocument({ ...sample, cells: [cold, cold, cold, cold], warnings } as never));
+  const text = markdownReport(matrixDocument({ ...sample, cells: [cold, cold, cold, cold], warnings }));
   expect(text).toMatch(/out of time for 4\scombinations[^]*a busy machine/u);
 });
