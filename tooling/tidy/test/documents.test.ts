@@ -201,6 +201,7 @@ describe('links in documents', () => {
     ['docs/other.md', 'docs/other.md, which does not exist'],
     ['other.md#no-heading', 'there is no such heading'],
     ['#b', 'there is no such heading'],
+    ['other.md#other#other', 'there is no such heading'],
     ['https://github.com/quorate/quorate/blob/main/docs/missing.md', 'which does not exist'],
   ])('do not lead to %s', (link, words) => {
     expect(told(link)).toContain(words);

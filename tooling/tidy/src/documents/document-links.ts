@@ -29,7 +29,7 @@ export function documentLinks(files: readonly SourceFile[]): readonly Finding[] 
 function placeOf(from: string, target: string): { readonly path: string; readonly heading: string } | undefined {
   const isOwn = target.startsWith(ownAddress);
   if (!isOwn && /^[a-z]+:/u.test(target)) return undefined;
-  const [path = '', heading = ''] = (isOwn ? `/${target.slice(ownAddress.length)}` : target).split('#');
+  const [path = '', heading = ''] = (isOwn ? `/${target.slice(ownAddress.length)}` : target).split(/#(.*)/u);
   if (path === '') return { path: from, heading };
   // `URL` resolves `.` and `..`.
   return { path: new URL(path, `file:///${from}`).pathname.replaceAll(/^\/|\/$/gu, ''), heading };
