@@ -5,11 +5,11 @@ import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { type EtcdFlag, etcdFlagReference, flagReference } from '../src/documents/flag-reference.ts';
-import { markdownTable, withSection } from '../src/documents/generated-sections.ts';
+import { withSection } from '../src/documents/generated-sections.ts';
 import { goldenTable } from '../src/documents/golden-table.ts';
 import { repositoryFiles, root } from '../src/repository-files.ts';
 
-// Flags and invariants are taken from the built programs, so this test needs a current build.
+// Flags are taken from the built programs, so this test needs a current build.
 
 const helps = new Map<string, string>();
 
@@ -34,17 +34,10 @@ async function etcdFlags(): Promise<string> {
   return etcdFlagReference([...new Map([...tables.etcdFlags, ...refused]).values(), ...tables.etcdFeatureGates.values()]);
 }
 
-async function invariants(): Promise<string> {
-  const simulator = (await importBuilt('packages/simulator/dist/index.js')) as { invariantDescriptions: Record<string, string> };
-  const rows = Object.entries(simulator.invariantDescriptions).map(([name, meaning]) => [`\`${name}\``, meaning]);
-  return markdownTable(['Invariant', 'Meaning'], rows);
-}
-
 test.each([
   ['docs/concepts/protocols.md', 'scenarios', () => goldenTable(repositoryFiles())],
   ['docs/reference/flags.md', 'flags', () => flagReference(helpOf)],
   ['docs/reference/flags.md', 'etcd-flags', etcdFlags],
-  ['docs/internals/testing.md', 'invariants', invariants],
 ])('%s has the current %s', { timeout: 120_000 }, async (page, name, generate) => {
   const path = join(root, page);
   const text = readFileSync(path, 'utf8');

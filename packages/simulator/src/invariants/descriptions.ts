@@ -1,7 +1,4 @@
-/**
- * The name and description of every invariant that a run checks. A failure report prints both; `docs/internals/testing.md` has the same
- * list.
- */
+/** The name and description of every invariant that a run checks. A failure report prints both. */
 export const invariantDescriptions = {
   'same-commands': 'All members commit and apply the same command at the same index.',
   'one-history': 'Entries with the same index and epoch are identical on all members.',

@@ -10,7 +10,7 @@ import { onTestFinished } from 'vitest';
 export const root: string = fileURLToPath(new URL('../../../../', import.meta.url));
 
 /** The ports in the manual. Each is replaced by a free one. */
-const documentedPorts = [2378, 2379, 2380, 22_379, 22_380, 32_379, 32_380, 2181, 2281, 2888].concat([
+const documentedPorts = [2378, 2379, 2380, 12_379, 12_380, 22_379, 22_380, 32_379, 32_380, 2181, 2281, 2888].concat([
   8300, 8301, 8302, 8303, 8500, 8501, 8502, 8503, 8600, 26_379, 26_380, 26_381, 7001, 7002, 7003, 8000, 8001, 8002, 8003, 8100,
 ]);
 

@@ -14,6 +14,8 @@ const storeWithKey = async ({ start, run }: ManualShell, flags = ''): Promise<vo
   await run('etcdctl put saved yes');
 };
 
+const [threeMembers = ''] = blocksRunBy(import.meta.url, 'docs/operating/running.md');
+
 const walkthroughs: Readonly<Record<string, Walkthrough>> = {
   async 'docs/start.md'({ start, run }, next) {
     expect(await start(next(), ready)).toContain('default.quorate');
@@ -82,6 +84,29 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
     const table = await run(next());
     expect(table.match(/^\| +127\.0\.0\.1:/gmu)).toHaveLength(3);
     expect(table.match(/\| +true \|/gu)).toHaveLength(1);
+  },
+
+  async 'docs/operating/membership.md'({ start, run }, next) {
+    await start(threeMembers, /(?:is ready.*){3}/su);
+    await run('etcdctl put saved yes');
+    expect(await run(next())).toContain('added to cluster');
+    await start(next(), ready);
+    await run('curl -sf --retry 30 --retry-delay 1 http://127.0.0.1:12379/readyz');
+    expect(await run('etcdctl --endpoints 127.0.0.1:12379 get saved')).toContain('saved\nyes');
+    expect(await run(next())).toContain('removed from cluster');
+    expect((await run('etcdctl member list')).match(/\bn\d\b/gu)?.toSorted()).toEqual(['n1', 'n2', 'n3']);
+  },
+
+  async 'docs/operating/repair.md'({ start, run, stopAll }, next) {
+    await start(threeMembers, /(?:is ready.*){3}/su);
+    await run('etcdctl --endpoints 127.0.0.1:32379 put saved yes');
+    await stopAll();
+    await start(
+      `export QUORATE_SELF_REPAIR=true\n${threeMembers.replace(/^member n3.*/mu, next())}`,
+      /all data has been copied/u,
+    );
+    expect(await run('etcdctl --endpoints 127.0.0.1:32379 get saved')).toContain('saved\nyes');
+    expect(await run('cat n3.quorate/damaged-*/identity')).toContain('garbage');
   },
 
   async 'docs/operating/security.md'({ start, run, stopAll }, next) {
