@@ -35,7 +35,7 @@ export async function tryWalkthroughs({ root, stage, directory }) {
 }
 
 /** Runs all steps in one shell, because later ones use the functions and the background processes of earlier ones. */
-async function follow(steps, cwd, file) {
+export async function follow(steps, cwd, file) {
   writeFileSync(join(cwd, file), steps.map(({ script }) => `${script}echo '${endOfStep}'\n`).join(''));
   const env = { ...process.env, npm_config_prefer_offline: 'true', npm_config_audit: 'false', npm_config_fund: 'false' };
   // The steps get a process group of their own, so that no member outlives a failure or the time limit.
