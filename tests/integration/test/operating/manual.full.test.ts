@@ -95,6 +95,9 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
     expect(await run('etcdctl --endpoints 127.0.0.1:12379 get saved')).toContain('saved\nyes');
     expect(await run(next())).toContain('removed from cluster');
     expect((await run('etcdctl member list')).match(/\bn\d\b/gu)?.toSorted()).toEqual(['n1', 'n2', 'n3']);
+    // The second call finds that n2 leads already.
+    expect((await run(next().repeat(2))).match(/Leadership transferred/gu)).toHaveLength(2);
+    expect(await run('curl -s http://127.0.0.1:22379/metrics')).toMatch(/^quorate_is_leader 1$/mu);
   },
 
   async 'docs/operating/repair.md'({ start, run, stopAll }, next) {
