@@ -196,6 +196,7 @@ export class Cluster {
     if (event.type === 'log') scene.trace(who, event.level, event.text);
     if (event.type === 'log' && event.level !== 'info') machine.said.push(event.text);
     if (event.type === 'log' && event.text.includes('the states differ')) scene.violate('equal-states', `${who}: ${event.text}`);
+    if (event.type === 'log' && event.text.includes('replica has failed')) this.copies.replicaFailed(machine);
     if (event.type === 'role') scene.trace(who, 'role', event.role.role);
     if (event.group === undefined) this.copies.heard(machine, event);
   }

@@ -5,6 +5,7 @@ import { eraGap, sealIn } from '@quorate/replica/internal';
 import type { Machine } from './cluster.ts';
 import type { Step } from './lifecycle-plan.ts';
 import type { Scene } from './scene.ts';
+import type { Volume } from './volume.ts';
 
 /**
  * Follows which ids and disks belong to the original cluster, and checks that no copy of its data is given up without its consent. It does
@@ -28,6 +29,8 @@ export class Copies {
   /** The ids that the original cluster has committed, with their names, and those of other clusters. */
   private readonly names = new Map<MemberId, string>();
   private readonly foreignIds = new Set<MemberId>();
+  /** The engines that a fault has put in place of a node's own. */
+  private readonly wrongEngines = new Set<Volume>();
 
   constructor(scene: Scene, machines: readonly Machine[]) {
     this.scene = scene;
@@ -72,6 +75,11 @@ export class Copies {
       this.committed(event.config);
       this.history.find(({ config }) => config.id === event.config.id)?.witnesses.add(machine);
     } else if (event.config.id > this.config.id) this.proposed = event.config;
+  }
+
+  /** A replica on the wrong engine fails only once that engine has opened, so its group may have been seen whole meanwhile. */
+  replicaFailed({ mounted }: Machine): void {
+    if (this.wrongEngines.has(mounted.engine)) this.departures ||= 1;
   }
 
   /** No event reports the first configuration. An absent founder gets a number that is nobody's id. */
@@ -155,7 +163,10 @@ export class Copies {
     const { mounted } = machine;
     if (!this.disks.has(member)) machine.isDamaged = false;
     // A node links to the others even if its replicas have failed on the wrong engine.
-    if (member === machine.ownId && mounted.engine !== machine.own?.engine) this.departures += 1;
+    if (member === machine.ownId && mounted.engine !== machine.own?.engine) {
+      this.departures += 1;
+      this.wrongEngines.add(mounted.engine);
+    }
     this.disks.set(member, diskId);
     mounted.data.lastId = mounted.engine.lastId = member;
     if (this.machines.every((other) => other === machine || other.own?.data !== mounted.data))
