@@ -92,6 +92,10 @@ test('an added member that has lost only its identity file repairs itself', { ti
   expect(await runLifecycleSeeds('raft', 'lifecycle', [810_020])).toContain('fault: delete-files');
 });
 
+test('an added member with a corrupt genesis and half a log does not count itself as removed', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('zab', 'lifecycle', [1118])).toContain('old data set aside');
+});
+
 test('the advice helps a new machine to whose empty volume another member has written', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('raft', 'lifecycle', [840_085])).toContain('volumes swapped');
 });
@@ -115,6 +119,11 @@ test('the checks follow a volume that is wiped after its damage was recorded', {
     violations: [],
     marks: { 'second fault at damage-recorded': 1, 'old data set aside': 1 },
   });
+});
+
+test('the checks follow a replica that fails late on a stale engine', { timeout: 120_000 }, async () => {
+  const marks = ['stale copy put back', 'operator mounted the right volume'];
+  expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [1095])).toEqual(expect.arrayContaining(marks));
 });
 
 test('the checks follow a volume that is damaged on another machine', { timeout: 120_000 }, async () => {

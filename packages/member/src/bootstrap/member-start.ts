@@ -86,11 +86,15 @@ export class MemberStart<M> {
     const { replica } = assembled;
     plan.onCreated(replica);
     const failed = await assembled.start(() => plan.onStarted?.(replica));
-    const lacksMembers = failed?.code === 'E_CLUSTER_ID' && identity.genesis.voters.length === 0;
+    const lacksMembers =
+      (failed?.code === 'E_CLUSTER_ID' || failed?.code === 'E_REMOVED') && identity.genesis.voters.length === 0;
     return (lacksMembers ? await this.genesisDamage() : undefined) ?? failed ?? replica;
   }
 
-  /** A new member's log names no members at first, so nothing can stand in for its stored configuration. */
+  /**
+   * Nothing can stand in for a new member's stored configuration. Its log names no members at first, and then only the members
+   * from before it was added, which looks like a removal.
+   */
   private async genesisDamage(): Promise<Failure | undefined> {
     const stored = await readStored(this.request.storage);
     if (isFailure(stored) || stored.isGenesisDamaged !== true) return undefined;
