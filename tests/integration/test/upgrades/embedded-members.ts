@@ -61,5 +61,9 @@ export async function upgradeToCommandIds(releaseRoot: string): Promise<void> {
   expect(await n2.execute(100, { id: 'x', ...patient })).toBe(first);
   await upgraded.close();
   await open('n3', old.openMember).catch(({ code }: { code: string }) => failures.push(code));
-  await expect.poll(() => failures, { timeout: 30_000 }).toEqual(['E_VERSION']);
+  // The snapshot of `close` holds the ids. That release takes a newer snapshot for a damaged one, but must leave it intact.
+  await expect.poll(() => failures, { timeout: 30_000 }).toEqual(['E_SNAP_DAMAGED']);
+  const returned = await open('n3');
+  expect(await returned.read(({ total }) => total, { consistency: 'local' })).toBe(111);
+  expect(await returned.execute(100, { id: 'x', ...patient })).toBe(first);
 }
