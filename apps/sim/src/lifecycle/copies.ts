@@ -167,6 +167,9 @@ export class Copies {
       this.departures += 1;
       this.wrongEngines.add(mounted.engine);
     }
+    // A member that has repaired itself on a swapped volume has set the owner's data aside, so the volume changes hands.
+    if (!this.disks.has(member) && mounted.data.lastId !== undefined)
+      for (const other of this.machines) if (other !== machine && other.own?.data === mounted.data) other.own = undefined;
     this.disks.set(member, diskId);
     mounted.data.lastId = mounted.engine.lastId = member;
     if (this.machines.every((other) => other === machine || other.own?.data !== mounted.data))

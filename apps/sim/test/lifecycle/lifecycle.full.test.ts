@@ -100,6 +100,11 @@ test('the advice helps a new machine to whose empty volume another member has wr
   expect(await runLifecycleSeeds('raft', 'lifecycle', [840_085])).toContain('volumes swapped');
 });
 
+test('the checks follow a member that repairs itself on a swapped volume', { timeout: 120_000 }, async () => {
+  const marks = ['volumes swapped', 'operator replaced a machine'];
+  expect(await runLifecycleSeeds('zab', 'lifecycle', [1124])).toEqual(expect.arrayContaining(marks));
+});
+
 test('nodes repair themselves', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [155], fileFaults)).toContain('old data set aside');
 });
