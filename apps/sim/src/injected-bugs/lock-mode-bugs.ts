@@ -15,7 +15,7 @@ const readersBesideWriter: InjectedBug = {
           : command,
       ]),
   }),
-  seeds: [2, 3, 4],
+  seeds: [6, 7, 8],
   seconds: 6,
   change: busyLocks,
 };
