@@ -47,6 +47,7 @@ export const nightlyParts = [
   files('site', 'tests/browser/'),
   files('examples', 'tests/integration/test/manual/'),
   files('upgrades', 'tests/integration/test/upgrades/'),
+  files('platforms', 'tests/integration/test/platforms/'),
   ...['kv', 'lock', 'health', 'table'].map(clients),
   { name: 'engine', script: 'setup/test.mjs', args: ['--mode=engine'], env: { QUORATE_TEST_PROTOCOLS: 'all' } },
   { name: 'engine', script: 'interop/test-interop.mjs', args: ['--engine=rocksdb', '--without-quick'] },
