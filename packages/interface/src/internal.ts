@@ -14,3 +14,4 @@ export { checkCommandId, isCommandId, maxIdBytes } from './validation/command-id
 export { PacedTransport } from './pacing/paced-transport.ts';
 export { saturationText } from './pacing/saturation.ts';
 export { fragmentsBit, pacedClientVersion } from './pacing/format.ts';
+export { heldFileAdvice, heldFilePauseMs, HeldFileRetries, mayBeHeld } from './storage/held-files.ts';

@@ -60,5 +60,8 @@ function syncParent(disk: Disk, directory: string, done: Done): void {
   const trimmed = directory.replace(/(?<=.)\/+$/u, '');
   const slash = trimmed.lastIndexOf('/');
   const parent = slash < 0 ? '.' : slash === 0 ? '/' : trimmed.slice(0, slash);
-  disk.syncDirectory(parent, (failed) => done(failed?.code === 'E_DISK_ACCESS' ? undefined : failed));
+  // Only the platform knows whether a backslash or a drive letter separates names.
+  disk.syncDirectory(/\\|^[a-z]:/iu.test(trimmed) ? `${trimmed}/..` : parent, (failed) =>
+    done(failed?.code === 'E_DISK_ACCESS' ? undefined : failed),
+  );
 }

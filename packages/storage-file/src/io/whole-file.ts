@@ -44,21 +44,26 @@ export function replaceFile(disk: Disk, location: { directory: string; name: str
  * sync the directory to make the name durable.
  */
 export function writeNew(disk: Disk, path: string, bytes: Uint8Array, done: Done): void {
-  disk.remove(path, () => {
-    disk.open(path, 'create', (file) => {
-      if (isFailure(file)) return done(file);
-      const finish = (failed?: Failure): void => {
-        disk.close(file);
-        // After a failure the partial file is removed, so that it does not keep a full disk full.
-        if (failed === undefined) done();
-        else disk.remove(path, () => done(failed));
-      };
-      writeAll(disk, { file, offset: 0, chunks: [bytes] }, (failed) => {
-        if (failed === undefined) disk.sync(file, finish);
-        else finish(failed);
-      });
+  createAnew(disk, path, (file) => {
+    if (isFailure(file)) return done(file);
+    const finish = (failed?: Failure): void => {
+      disk.close(file);
+      // After a failure the partial file is removed, so that it does not keep a full disk full.
+      if (failed === undefined) done();
+      else disk.remove(path, () => done(failed));
+    };
+    writeAll(disk, { file, offset: 0, chunks: [bytes] }, (failed) => {
+      if (failed === undefined) disk.sync(file, finish);
+      else finish(failed);
     });
   });
+}
+
+/** Opens an empty file in place of any leftover. If the leftover cannot be removed, that failure is passed, because it names the cause. */
+export function createAnew(disk: Disk, path: string, done: (file: number | Failure) => void): void {
+  disk.remove(path, (unremoved) =>
+    disk.open(path, 'create', (file) => done(isFailure(file) && unremoved?.code === 'E_DISK_ACCESS' ? unremoved : file)),
+  );
 }
 
 /** Writes all bytes, continuing after short writes. */

@@ -1,4 +1,5 @@
 import { isFailure } from '@quorate/interface';
+import type { Failure } from '@quorate/interface';
 import { parseChecked, encodeChecked } from '../format/checked-json.ts';
 import type { ChainState } from './journal-state.ts';
 import type { JournalContext } from './segment.ts';
@@ -34,8 +35,7 @@ export function reserveCleanMarker({ disk, directory, reservesMarker }: JournalC
     if (isFailure(names)) return done(names);
     if (names.includes(name)) return done();
     disk.open(`${directory}/${name}`, 'create', (file) => {
-      // A member with a full disk must still start, and does without the marker.
-      if (isFailure(file)) return done(file.code === 'E_DISK_FULL' ? undefined : file);
+      if (isFailure(file)) return done(unlessUnavailable(file));
       disk.close(file);
       disk.syncDirectory(directory, done);
     });
@@ -47,10 +47,11 @@ export function writeCleanMarker(context: JournalContext, state: ChainState, don
   const { disk, directory } = context;
   const marker = { sequence: state.sequence, hash: state.chain, incarnation: context.incarnation };
   const bytes = encodeChecked(marker, disk.crc32);
-  if (context.reservesMarker !== true) return replaceFile(disk, { directory, name }, bytes, done);
+  if (context.reservesMarker !== true)
+    return replaceFile(disk, { directory, name }, bytes, (failed) => done(failed?.code === 'E_DISK_ACCESS' ? undefined : failed));
   // A torn marker fails its checksum. Like a missing one, it makes the next start recover as after a crash.
   disk.open(`${directory}/${name}`, 'write', (file) => {
-    if (isFailure(file)) return done(file.code === 'E_DISK_MISSING' ? undefined : file);
+    if (isFailure(file)) return done(unlessUnavailable(file));
     const steps = [
       (next: Done): void => writeAll(disk, { file, offset: 0, chunks: [bytes] }, next),
       (next: Done): void => disk.truncate(file, bytes.length, next),
@@ -61,6 +62,11 @@ export function writeCleanMarker(context: JournalContext, state: ChainState, don
       done(failed);
     });
   });
+}
+
+/** A member starts and stops without the marker if the disk is full, or if the marker's file is missing or held. */
+function unlessUnavailable(failed: Failure): Failure | undefined {
+  return ['E_DISK_FULL', 'E_DISK_MISSING', 'E_DISK_ACCESS'].includes(failed.code) ? undefined : failed;
 }
 
 /** Reads the marker of the latest graceful shutdown. Passes undefined if there is none, or if it is unreadable. */

@@ -4,7 +4,7 @@ import { encodeSegmentHeader, headerBytes } from '../format/batch-format.ts';
 import { inOrder, loop } from '../io/loop.ts';
 import { segmentName, unfinishedNames } from './segment.ts';
 import type { JournalContext, Segment } from './segment.ts';
-import { writeAll } from '../io/whole-file.ts';
+import { createAnew, writeAll } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
 import { fillZeros, sliceBytes, zeros } from './zero-fill.ts';
 
@@ -141,13 +141,11 @@ class Allocator implements SegmentAllocator {
   #fill(generation: number, done: (segment: Segment | Failure) => void): void {
     const { disk, directory, segmentBytes } = this.#context;
     const temporary = `${directory}/${unfinishedNames.fill}`;
-    disk.remove(temporary, () => {
-      disk.open(temporary, 'create', (file) => {
-        if (isFailure(file)) return done(file);
-        disk.bypassCache?.(file, true);
-        const steps = [(next: Done): void => this.#zero(file, next)];
-        this.#install({ file, temporary, generation, steps, bytes: segmentBytes }, done);
-      });
+    createAnew(disk, temporary, (file) => {
+      if (isFailure(file)) return done(file);
+      disk.bypassCache?.(file, true);
+      const steps = [(next: Done): void => this.#zero(file, next)];
+      this.#install({ file, temporary, generation, steps, bytes: segmentBytes }, done);
     });
   }
 
@@ -158,12 +156,16 @@ class Allocator implements SegmentAllocator {
   #rename(recycled: Segment, generation: number, done: (segment: Segment | Failure) => void): void {
     const { disk, directory } = this.#context;
     const temporary = `${directory}/${unfinishedNames.fill}`;
-    const steps = [
-      (next: Done): void => disk.rename(recycled.path, temporary, next),
+    disk.rename(recycled.path, temporary, (failed) => {
+      // Reuse only saves time, so a segment that another program keeps open is given up.
+      if (failed !== undefined) {
+        this.#remove(recycled);
+        return this.#fill(generation, done);
+      }
       // The rename is synced before the header is rewritten, so that a crash never leaves the new header under the old name.
-      (next: Done): void => disk.syncDirectory(directory, next),
-    ];
-    this.#install({ file: recycled.file, temporary, generation, steps, bytes: recycled.bytes }, done);
+      const steps = [(next: Done): void => disk.syncDirectory(directory, next)];
+      this.#install({ file: recycled.file, temporary, generation, steps, bytes: recycled.bytes }, done);
+    });
   }
 
   #install(

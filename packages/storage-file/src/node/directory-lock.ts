@@ -3,6 +3,8 @@ import path from 'node:path';
 import zlib from 'node:zlib';
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
+import { mayBeHeld } from '@quorate/interface/internal';
+import { removeTemporary, retryWhileHeld } from './held-files.ts';
 import { hasSocket, ownerIsAlive, isDraft, openLivenessSocket, removeSocketDir } from './liveness-socket.ts';
 import type { LivenessSocket } from './liveness-socket.ts';
 import { createLockFile, nameBeside, readLockFile, readWholeLine, replaceLockFile } from './lock-file.ts';
@@ -74,15 +76,21 @@ export class DirectoryLock {
 
   release(): void {
     this.lease?.close();
-    const line = readLockFile(this.#file);
-    if (line !== undefined && decodeHolder(line).socketDir === this.#self.socketDir) fs.rmSync(this.#file, { force: true });
-    this.#socket?.close();
+    try {
+      const line = readLockFile(this.#file);
+      if (line !== undefined && decodeHolder(line).socketDir === this.#self.socketDir) fs.rmSync(this.#file, { force: true });
+    } catch (error) {
+      // The next holder takes over a lock file whose socket is closed.
+      if (this.#socket === undefined || !mayBeHeld(error, process.platform)) throw error;
+    } finally {
+      this.#socket?.close();
+    }
   }
 
   /** Writes this process into `file` as the holder. Returns the dead holder that it replaced, if there was one. */
   async #claim(file: string): Promise<LockHolder | Failure | undefined> {
     const own = encodeHolder(this.#self);
-    while (!createLockFile(file, own)) {
+    while (!(await createLockFile(file, own))) {
       const line = await readWholeLine(file);
       if (line === undefined) continue;
       const found = decodeHolder(line);
@@ -92,8 +100,7 @@ export class DirectoryLock {
       const end = `${file}.${zlib.crc32(line).toString(16)}`;
       const refused = await this.#claim(end);
       if (isFailure(refused)) return refused;
-      const isReplaced = readLockFile(file) === line && replaceLockFile(file, own);
-      fs.rmSync(end, { force: true });
+      const isReplaced = await replaceLockFile(file, line, own).finally(() => removeTemporary(end));
       if (isReplaced) return found;
     }
     return undefined;
@@ -126,22 +133,13 @@ export class DirectoryLock {
       const isBeside = name.startsWith(`${lockName}.`);
       if (!(isBeside || isDraft(name, lockName)) || name === this.#self.socketDir) continue;
       const file = path.join(directory, name);
-      const stats = fs.lstatSync(file, { throwIfNoEntry: false });
+      const stats = await retryWhileHeld(() => fs.lstatSync(file, { throwIfNoEntry: false }));
       if (stats === undefined || (Date.now() - stats.mtimeMs < leftoverMinAgeMs && name !== displaced?.socketDir)) continue;
       if (isBeside && stats.isDirectory() && (await ownerIsAlive(file)))
         return locked(this.#file, 'a process whose lock file was removed');
-      removeLeftover(file);
+      removeSocketDir(file);
     }
     return undefined;
-  }
-}
-
-function removeLeftover(file: string): void {
-  try {
-    removeSocketDir(file);
-  } catch (error) {
-    // A stalled process has just created its socket in this directory, and will remove the directory itself.
-    if ((error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
   }
 }
 

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
+import { heldFileAdvice, mayBeHeld } from '@quorate/interface/internal';
 
 interface ErrorMapping {
   readonly code: string;
@@ -27,6 +28,7 @@ const mappings: Readonly<Record<string, ErrorMapping>> = {
   EMFILE: { code: 'E_DISK_FILES', advice: 'Raise the limit on open files, then restart.', exit: 74 },
   ENFILE: { code: 'E_DISK_FILES', advice: 'Raise the limit on open files, then restart.', exit: 74 },
 };
+const held: ErrorMapping = { code: 'E_DISK_ACCESS', advice: heldFileAdvice, exit: 74 };
 const otherwise: ErrorMapping = { code: 'E_DISK_IO', advice: 'Check the disk, then restart.', exit: 74 };
 
 /** Converts an operating system error into a failure with advice. The text keeps the system's code, such as `ENOSPC`. */
@@ -35,7 +37,7 @@ export function diskFailure(
   path: string,
   error: { readonly code?: string | undefined; readonly message: string },
 ): Failure {
-  const { code, advice, exit } = mappings[error.code ?? ''] ?? otherwise;
+  const { code, advice, exit } = mayBeHeld(error, process.platform) ? held : (mappings[error.code ?? ''] ?? otherwise);
   return failure(code, `cannot ${operation} ${path} (got ${error.code ?? error.message}). ${advice}`, exit);
 }
 

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
+import { retryWhileHeld } from './held-files.ts';
 
 // A socket's path may have 107 bytes on Linux and 103 on macOS. Node silently truncates longer paths.
 const maxAddressBytes = 100;
@@ -35,9 +36,10 @@ export async function openLivenessSocket(socketDir: string): Promise<LivenessSoc
     const listens = canAddress(draft) && (await withAddress(draft, (address) => listen(server, address)));
     // In some shared folders sockets can be created, but no process can connect to them.
     isOpen = listens && (await ownerIsAlive(draft)) && (hasPipes() || (await publish(draft, socketDir)));
-  } finally {
-    if (!isOpen) close();
+  } catch {
+    // Without a socket, the lock relies on the process id and the lease.
   }
+  if (!isOpen) close();
   return isOpen ? { needsLink: needsLink(socketDir), close } : undefined;
 }
 
@@ -45,6 +47,8 @@ export async function openLivenessSocket(socketDir: string): Promise<LivenessSoc
 export function removeSocketDir(socketDir: string): void {
   try {
     fs.rmSync(socketDir, { recursive: true, force: true });
+  } catch {
+    // A leftover is harmless, and the next holder of the lock tries again.
   } finally {
     // While the last synchronous stat was of a socket, Node's `realpathSync` stops following links. Imports then fail under pnpm.
     fs.statSync(path.parse(path.resolve(socketDir)).root, { throwIfNoEntry: false });
@@ -56,18 +60,14 @@ export function isDraft(name: string, lockName: string): boolean {
   return name.startsWith(lockName) && /^-[\da-f]{16}$/u.test(name.slice(lockName.length));
 }
 
-/**
- * Renames the draft to its final name. Returns false if this process stalled for so long that a lock holder removed the draft, or
- * its socket, as a leftover.
- */
+/** Renames the draft to its final name. Fails if this process stalled for so long that a lock holder removed the draft as a leftover. */
 async function publish(draft: string, socketDir: string): Promise<boolean> {
   try {
     fs.chmodSync(socketIn(draft), 0o600);
-    fs.renameSync(draft, socketDir);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
-    throw error;
+  } catch {
+    // A folder that a Mac shares with a container refuses the call. The socket's directory is private anyway.
   }
+  await retryWhileHeld(() => fs.renameSync(draft, socketDir));
   return ownerIsAlive(socketDir);
 }
 

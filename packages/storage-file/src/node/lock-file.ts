@@ -1,8 +1,21 @@
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
+import { removeTemporary, retryWhileHeld } from './held-files.ts';
 
-const withoutHardLinks = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK']);
+// On Windows, libuv reports a file system without hard links as EISDIR, and a held temporary file as EBUSY.
+const withoutHardLinks = new Set([
+  'EPERM',
+  'EACCES',
+  'ENOTSUP',
+  'EOPNOTSUPP',
+  'ENOSYS',
+  'EMLINK',
+  'EINVAL',
+  'EXDEV',
+  'EISDIR',
+  'EBUSY',
+]);
 const retryMs = 20;
 const maxAttempts = 25;
 
@@ -15,7 +28,7 @@ export function nameBeside(file: string): string {
  * Creates `file` with this line; with hard links that is atomic, so that no process reads a partial line. Returns false if the
  * file exists, or if a lock holder removed the temporary file.
  */
-export function createLockFile(file: string, line: string): boolean {
+export async function createLockFile(file: string, line: string): Promise<boolean> {
   const temporary = nameBeside(file);
   fs.writeFileSync(temporary, line, { flag: 'wx', mode: 0o600 });
   try {
@@ -23,14 +36,14 @@ export function createLockFile(file: string, line: string): boolean {
     return true;
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
-    if (withoutHardLinks.has(code)) return createInPlace(file, line);
+    if (withoutHardLinks.has(code)) return await retryWhileHeld(() => createInPlace(file, line));
     if (wasCleared(temporary, error)) return false;
     if (code !== 'EEXIST') throw error;
     // On a network file system, EEXIST can mean that the link was created, the reply was lost and the request was retried. The
     // link count shows whether that happened.
     return (fs.statSync(temporary, { throwIfNoEntry: false })?.nlink ?? 0) > 1;
   } finally {
-    fs.rmSync(temporary, { force: true });
+    await removeTemporary(temporary);
   }
 }
 
@@ -44,16 +57,21 @@ function createInPlace(file: string, line: string): boolean {
   }
 }
 
-/** Atomically replaces `file` with this line. Returns false if a lock holder removed the temporary file. */
-export function replaceLockFile(file: string, line: string): boolean {
+/** Atomically replaces the line `found`. Returns false if `file` has another line by now, or if a lock holder removed the temporary file. */
+export async function replaceLockFile(file: string, found: string, line: string): Promise<boolean> {
   const temporary = nameBeside(file);
   fs.writeFileSync(temporary, line, { flag: 'wx', mode: 0o600 });
   try {
-    fs.renameSync(temporary, file);
-    return true;
+    return await retryWhileHeld(() => {
+      if (readLockFile(file) !== found) return false;
+      fs.renameSync(temporary, file);
+      return true;
+    });
   } catch (error) {
     if (wasCleared(temporary, error)) return false;
     throw error;
+  } finally {
+    await removeTemporary(temporary);
   }
 }
 
@@ -77,10 +95,11 @@ export function readLockFile(file: string): string | undefined {
  * that died.
  */
 export async function readWholeLine(file: string): Promise<string | undefined> {
-  let line = readLockFile(file);
+  const read = (): Promise<string | undefined> => retryWhileHeld(() => readLockFile(file));
+  let line = await read();
   for (let attempt = 0; attempt < maxAttempts && line !== undefined && !line.endsWith('\n'); attempt++) {
     await pause(retryMs);
-    line = readLockFile(file);
+    line = await read();
   }
   return line;
 }

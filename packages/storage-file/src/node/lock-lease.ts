@@ -47,7 +47,11 @@ const localTypes = new Set([0xef53, 0x5846_5342, 0x9123_683e, 0x0102_1994, 0x794
  * namespaces hide processes from each other.
  */
 export function needsLease(directory: string, hasSocket: boolean): boolean {
-  return process.platform === 'linux' && (!hasSocket || !localTypes.has(fs.statfsSync(directory).type));
+  try {
+    return process.platform === 'linux' && (!hasSocket || !localTypes.has(fs.statfsSync(directory).type));
+  } catch {
+    return true; // A file system that does not tell its type may be shared.
+  }
 }
 
 /** The limits and resources of a lease. */

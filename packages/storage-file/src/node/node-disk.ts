@@ -3,6 +3,7 @@ import { performance } from 'node:perf_hooks';
 import zlib from 'node:zlib';
 import { at, invariant, isFailure } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
+import { HeldFileRetries, mayBeHeld } from '@quorate/interface/internal';
 import { CpuWait } from './cpu-wait.ts';
 import { DescriptorReserve } from './descriptor-reserve.ts';
 import { DirectFile, readDirect } from './direct-file.ts';
@@ -13,6 +14,7 @@ import { deniedAccess, diskFailure } from './disk-failures.ts';
 import { resolveSyncLimits, warnOfUnknown } from './disk-options.ts';
 import { defaultLeaseLimits } from './lock-lease.ts';
 import type { Lease } from './lock-lease.ts';
+import { callBack, whileValid } from './while-valid.ts';
 import { pageBytes } from '../format/batch-format.ts';
 import { createSyncGauge } from '../io/sync-mode.ts';
 import type { SyncGauge, SyncLimits, SyncMode } from '../io/sync-mode.ts';
@@ -39,7 +41,8 @@ const smallBytes = 524_288;
 
 /**
  * Creates a `Disk` for the local file system, using `node:fs`. Writes are positional and syncs use fdatasync. Both run
- * synchronously in the event loop while the disk is fast, and in the thread pool otherwise.
+ * synchronously in the event loop while the disk is fast, and in the thread pool otherwise. An open, a rename or a removal that meets a file
+ * which another program holds is repeated for five seconds.
  */
 export function nodeDisk(options: NodeDiskOptions = {}): Disk {
   const { syncLimits, report = () => undefined, crc32 = zlib.crc32 } = options;
@@ -76,6 +79,7 @@ class NodeDisk implements Disk {
   readonly #locks = new Map<string, DirectoryLock>();
   readonly #descriptors = new DescriptorReserve();
   readonly #cpuWait = new CpuWait();
+  readonly #retries = new HeldFileRetries((delayMs, run) => void setTimeout(run, delayMs));
   readonly #names: DirectoryNames;
   readonly #directBuffers: Uint8Array[] = [];
   #nextFile = 1;
@@ -83,7 +87,7 @@ class NodeDisk implements Disk {
   constructor(limits: SyncLimits, report: (text: string) => void, crc32: Crc32) {
     this.crc32 = crc32;
     this.#gauge = createSyncGauge(limits, () => this.#cpuWait.sinceMarkMs(performance.now()));
-    this.#names = new DirectoryNames(this.#descriptors, report);
+    this.#names = new DirectoryNames(this.#descriptors, report, (name) => this.#lockOf(`${name}/`) !== undefined);
   }
 
   get syncMode(): SyncMode {
@@ -94,10 +98,10 @@ class NodeDisk implements Disk {
     const denied = deniedAccess('open', name, mode === 'read' ? 'fs.read' : 'fs.write');
     if (denied !== undefined) return done(denied);
     const flags = mode === 'read' ? 'r' : mode === 'write' ? 'r+' : 'wx+';
-    const lease = this.#leaseOf(name);
-    const open = (): void =>
+    const lease = this.#lockOf(name)?.lease;
+    const open = (settle: (file: number | Failure, isHeld?: boolean) => void): void =>
       this.#descriptors.open(name, flags, (error, fd) => {
-        if (error) return done(diskFailure('open', name, error));
+        if (error) return settle(diskFailure('open', name, error), mayBeHeld(error, process.platform));
         const { size } = fs.fstatSync(fd);
         const file = this.#nextFile++;
         this.#files.set(file, {
@@ -112,10 +116,9 @@ class NodeDisk implements Disk {
           direct: undefined,
           writingMs: 0,
         });
-        done(file);
+        settle(file);
       });
-    if (mode === 'create') whileValid(lease, open, done);
-    else open();
+    this.#retries.run([name], mode === 'create' ? (settle) => whileValid(lease, () => open(settle), settle) : open, done);
   }
 
   write(file: number, offset: number, chunks: readonly Uint8Array[], done: Written): void {
@@ -262,13 +265,11 @@ class NodeDisk implements Disk {
   }
 
   rename(from: string, to: string, done: Done): void {
-    const rename = (): void => fs.rename(from, to, (error) => done(error ? diskFailure('rename', from, error) : undefined));
-    whileValid(this.#leaseOf(from), rename, done);
+    this.#change('rename', [from, to], (finish) => fs.rename(from, to, finish), done);
   }
 
   remove(name: string, done: Done): void {
-    const remove = (): void => fs.unlink(name, (error) => done(error ? diskFailure('remove', name, error) : undefined));
-    whileValid(this.#leaseOf(name), remove, done);
+    this.#change('remove', [name], (finish) => fs.unlink(name, finish), done);
   }
 
   freeBytes(name: string): number | undefined {
@@ -305,7 +306,7 @@ class NodeDisk implements Disk {
   }
 
   removeDirectory(name: string, done: Done): void {
-    fs.rmdir(name, (error) => done(error ? diskFailure('remove directory', name, error) : undefined));
+    this.#change('remove directory', [name], (finish) => fs.rmdir(name, finish), done);
   }
 
   lock(name: string, done: Done): void {
@@ -313,16 +314,36 @@ class NodeDisk implements Disk {
   }
 
   unlock(name: string, done: Done): void {
+    this.#retries.run(this.#retries.guardedBy(name), (settle) => settle(this.#unlock(name)), done);
+  }
+
+  /** Changes a name. Each attempt checks the lease, because another process may take the directory while a file is held. */
+  #change(
+    operation: string,
+    paths: readonly [string, ...string[]],
+    call: (finish: fs.NoParamCallback) => void,
+    done: Done,
+  ): void {
+    const [name] = paths;
+    const lease = this.#lockOf(name)?.lease;
+    const attempt = (settle: (failed?: Failure, isHeld?: boolean) => void): void => {
+      const finish: fs.NoParamCallback = (error) =>
+        settle(error ? diskFailure(operation, paths.join(' to '), error) : undefined, mayBeHeld(error, process.platform));
+      whileValid(lease, () => call(finish), settle);
+    };
+    this.#retries.run(paths, attempt, done);
+  }
+
+  #unlock(name: string): Failure | undefined {
     const lock = this.#locks.get(name);
     this.#locks.delete(name);
     if (this.#locks.size === 0) for (const held of [this.#descriptors, this.#cpuWait]) held.end();
-    let failed: Failure | undefined;
     try {
       lock?.release();
+      return undefined;
     } catch (error) {
-      failed = diskFailure('unlock', name, error as NodeJS.ErrnoException);
+      return diskFailure('unlock', name, error as NodeJS.ErrnoException);
     }
-    done(failed);
   }
 
   async #lock(name: string): Promise<Failure | undefined> {
@@ -338,9 +359,8 @@ class NodeDisk implements Disk {
     }
   }
 
-  #leaseOf(name: string): Lease | undefined {
-    for (const [file, { lease }] of this.#locks)
-      if (lease !== undefined && name.startsWith(file.slice(0, file.lastIndexOf('/') + 1))) return lease;
+  #lockOf(name: string): DirectoryLock | undefined {
+    for (const [file, lock] of this.#locks) if (name.startsWith(file.slice(0, file.lastIndexOf('/') + 1))) return lock;
     return undefined;
   }
 
@@ -371,27 +391,4 @@ function writeInline(
     return done(error as NodeJS.ErrnoException, 0);
   }
   done(null, count);
-}
-
-/**
- * Calls `run`, which changes the directory or reports a change as durable, only while the lease is valid, renewing it if
- * necessary. If the renewal fails, it calls `refuse` instead.
- */
-function whileValid(lease: Lease | undefined, run: () => void, refuse: (failed: Failure) => void): void {
-  if (lease === undefined || lease.isValid()) return run();
-  void callBack(lease.renew(), () => whileValid(lease, run, refuse), refuse);
-}
-
-/**
- * Passes a promise's result to callbacks through `setImmediate`, so that an error thrown by a callback does not become a rejected
- * promise.
- */
-async function callBack(
-  result: Promise<Failure | undefined>,
-  done: () => void,
-  refuse: (failed: Failure) => void,
-): Promise<void> {
-  const failed = await result;
-  if (failed === undefined) setImmediate(done);
-  else setImmediate(refuse, failed);
 }

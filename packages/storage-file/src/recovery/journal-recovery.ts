@@ -355,10 +355,12 @@ function saveTornBatch(context: JournalContext, source: Segment, done: Done): vo
   disk.read(source.file, source.used, tornCopyBytes, (bytes) => {
     if (isFailure(bytes)) return done(bytes);
     writeNew(disk, path, bytes, (failed) => {
+      // The copy only serves a diagnosis, so a start does without it unless the disk itself has failed.
+      if (failed?.code === 'E_DISK_IO') return done(failed);
       const where = `file ${source.path}, offset ${source.used}`;
-      if (failed === undefined)
-        context.report(`a batch that was never acknowledged was cut off (${where}); its bytes are in ${path}. Nothing is lost.`);
-      done(failed);
+      const copy = failed === undefined ? `its bytes are in ${path}` : `its bytes could not be kept (${failed.code})`;
+      context.report(`a batch that was never acknowledged was cut off (${where}); ${copy}. Nothing is lost.`);
+      done();
     });
   });
 }

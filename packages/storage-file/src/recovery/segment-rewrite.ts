@@ -3,7 +3,7 @@ import type { Failure } from '@quorate/interface';
 import { inOrder, loop } from '../io/loop.ts';
 import { unfinishedNames } from '../journal/segment.ts';
 import type { JournalContext, Segment } from '../journal/segment.ts';
-import { writeAll } from '../io/whole-file.ts';
+import { createAnew, writeAll } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
 import { fillZeros } from '../journal/zero-fill.ts';
 
@@ -24,33 +24,35 @@ export function rewriteSegment(
   const temporary = `${directory}/${unfinishedNames.rewrite}`;
   // The copy must be at least as large as its header says, or the next recovery would report it as truncated.
   const bytes = Math.max(old.used, old.bytes, context.segmentBytes);
-  disk.remove(temporary, () => {
-    disk.open(temporary, 'create', (file) => {
-      if (isFailure(file)) return done(file);
-      const finish = (failed?: Failure): void => {
-        disk.close(failed === undefined ? old.file : file);
+  createAnew(disk, temporary, (file) => {
+    if (isFailure(file)) return done(file);
+    const finish = (failed?: Failure): void => {
+      if (failed !== undefined) {
+        disk.close(file);
         // The partial copy is removed, so that it does not keep a full disk full.
-        if (failed !== undefined) disk.remove(temporary, () => undefined);
-        const { generation, path, used, damage } = old;
-        done(failed ?? { generation, file, path, bytes, used, readers: 0, damage });
-      };
-      const install = (failed?: Failure): void => {
-        if (failed !== undefined) return finish(failed);
-        disk.rename(temporary, old.path, (renameFailure) => {
-          if (renameFailure !== undefined) finish(renameFailure);
-          else disk.syncDirectory(directory, finish);
-        });
-      };
-      inOrder(
-        [
-          (next) => copyBytes(context, { from: old.file, to: file, bytes: old.used }, next),
-          (next) => fillZeros(context, { file, from: old.used, to: bytes }, next),
-          (next) => (patch === undefined ? next() : writeAll(disk, { file, offset: patch.offset, chunks: [patch.bytes] }, next)),
-          (next) => disk.sync(file, next),
-        ],
-        install,
-      );
-    });
+        disk.remove(temporary, () => undefined);
+      }
+      const { generation, path, used, damage } = old;
+      done(failed ?? { generation, file, path, bytes, used, readers: 0, damage });
+    };
+    const install = (failed?: Failure): void => {
+      if (failed !== undefined) return finish(failed);
+      // Windows replaces no file that is open.
+      disk.close(old.file);
+      disk.rename(temporary, old.path, (renameFailure) => {
+        if (renameFailure !== undefined) finish(renameFailure);
+        else disk.syncDirectory(directory, finish);
+      });
+    };
+    inOrder(
+      [
+        (next) => copyBytes(context, { from: old.file, to: file, bytes: old.used }, next),
+        (next) => fillZeros(context, { file, from: old.used, to: bytes }, next),
+        (next) => (patch === undefined ? next() : writeAll(disk, { file, offset: patch.offset, chunks: [patch.bytes] }, next)),
+        (next) => disk.sync(file, next),
+      ],
+      install,
+    );
   });
 }
 

@@ -28,7 +28,8 @@ export function setAside(disk: Disk, directory: string, label: number, done: Don
         // The identity goes first and durably, so that no program can ever start the old id with a part of its journal.
         move(['identity']),
         move(ownNames),
-        ...obsolete.map((name) => (next: Done) => removeTree(disk, `${directory}/${name}`, next)),
+        // An operator may have an old folder open. The next repair deletes what remains.
+        ...obsolete.map((name) => (next: Done) => removeTree(disk, `${directory}/${name}`, () => next())),
       ],
       done,
     );

@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import { inOrder } from '../io/loop.ts';
+import { createAnew } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
 import { fillZeros } from '../journal/zero-fill.ts';
 import type { FileStorageOptions } from '../options.ts';
@@ -131,18 +132,16 @@ export class DiskReserve {
     const { disk, directory } = this.#options;
     const temporary = `${directory}/reserve.tmp`;
     const rename = (next: Done): void => disk.rename(temporary, `${directory}/${nameOf(number)}`, next);
-    disk.remove(temporary, () =>
-      disk.open(temporary, 'create', (file) => {
-        if (isFailure(file)) return done(file);
-        const fill = (next: Done): void => fillZeros({ disk }, { file, from: 0, to: this.#pieceBytes }, next);
-        inOrder([fill, (next) => disk.sync(file, next)], (failed) => {
-          disk.close(file);
-          // A piece that was released meanwhile has shown that the space is needed.
-          if (failed !== undefined || number !== this.#held + 1) disk.remove(temporary, () => done(failed));
-          else inOrder([rename, (next) => disk.syncDirectory(directory, next)], done);
-        });
-      }),
-    );
+    createAnew(disk, temporary, (file) => {
+      if (isFailure(file)) return done(file);
+      const fill = (next: Done): void => fillZeros({ disk }, { file, from: 0, to: this.#pieceBytes }, next);
+      inOrder([fill, (next) => disk.sync(file, next)], (failed) => {
+        disk.close(file);
+        // A piece that was released meanwhile has shown that the space is needed.
+        if (failed !== undefined || number !== this.#held + 1) disk.remove(temporary, () => done(failed));
+        else inOrder([rename, (next) => disk.syncDirectory(directory, next)], done);
+      });
+    });
   }
 }
 

@@ -32,7 +32,8 @@ export function removeOwnPartials(disk: Disk, directory: string, member: MemberI
     if (isFailure(names)) return done(names);
     const own = names.filter((name) => name.endsWith('.partial') && isOwnSnapshotId(name, member));
     inOrder(
-      own.map((name) => (next: Done) => disk.remove(`${directory}/${name}`, next)),
+      // A file that remains only takes space until the next snapshot is finished.
+      own.map((name) => (next: Done) => disk.remove(`${directory}/${name}`, () => next())),
       done,
     );
   });
@@ -76,6 +77,8 @@ class FileSnapshots implements FileSnapshotStore {
     checkSnapshotMeta(meta);
     if (!isSafe(meta.id)) return done(badId(meta.id));
     this.#writing.add(meta.id);
+    // The writer may replace a file of the same id. Windows refuses that while the file is open, and POSIX would go on reading the old file.
+    if (this.#reading?.snapshot.meta.id === meta.id) this.#stopReading();
     if (resume) this.#removePartials();
     const ended = (finished: boolean): void => {
       this.#writing.delete(meta.id);
@@ -98,6 +101,11 @@ class FileSnapshots implements FileSnapshotStore {
     if (this.#reading?.snapshot.meta.id === id) return this.#readBlocks(this.#reading, { offset, maxBytes }, done);
     this.#open(id, (opened) => {
       if (isFailure(opened)) return done(opened);
+      if (this.#writing.has(id))
+        return this.#readBlocks(opened, { offset, maxBytes }, (chunk, checksum) => {
+          this.#context.disk.close(opened.file);
+          done(chunk, checksum);
+        });
       this.#stopReading();
       this.#reading = opened;
       this.#readBlocks(opened, { offset, maxBytes }, done);

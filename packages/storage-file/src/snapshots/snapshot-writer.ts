@@ -4,7 +4,7 @@ import { checkChunk } from '@quorate/interface/internal';
 import { inOrder, loop } from '../io/loop.ts';
 import { blockBytes, encodeTrailer, snapshotPath } from './snapshot-file.ts';
 import type { SnapshotContext } from './snapshot-file.ts';
-import { writeAll } from '../io/whole-file.ts';
+import { createAnew, writeAll } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
 
 const readBackBytes = 1_048_576;
@@ -30,15 +30,13 @@ export function openSnapshotWriter(
   const { disk, directory } = context;
   const path = `${directory}/${request.meta.id}.partial`;
   const create = (): void =>
-    disk.remove(path, () =>
-      disk.open(path, 'create', (file) => {
-        if (isFailure(file)) return done(file);
-        // A snapshot taken locally bypasses the page cache, because it is usually replaced without being read. One fetched from a
-        // peer (`resume`) is read back immediately.
-        if (!request.resume) disk.bypassCache?.(file, true);
-        done(new FileSnapshotWriter(context, request, file));
-      }),
-    );
+    createAnew(disk, path, (file) => {
+      if (isFailure(file)) return done(file);
+      // A snapshot taken locally bypasses the page cache, because it is usually replaced without being read. One fetched from a
+      // peer (`resume`) is read back immediately.
+      if (!request.resume) disk.bypassCache?.(file, true);
+      done(new FileSnapshotWriter(context, request, file));
+    });
   if (!request.resume) return create();
   disk.open(path, 'write', (file) => {
     if (isFailure(file)) return create();

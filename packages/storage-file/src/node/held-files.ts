@@ -1,0 +1,26 @@
+import fs from 'node:fs';
+import { setTimeout as pause } from 'node:timers/promises';
+import { heldFilePauseMs, mayBeHeld } from '@quorate/interface/internal';
+
+/** Repeats a call of `node:fs` for a bounded time while its file is held. The call must not include a sync. */
+export async function retryWhileHeld<Result>(call: () => Result | Promise<Result>): Promise<Result> {
+  for (let attempts = 1; ; attempts++) {
+    try {
+      return await call();
+    } catch (error) {
+      const pauseMs = mayBeHeld(error, process.platform) ? heldFilePauseMs(attempts) : undefined;
+      if (pauseMs === undefined) throw error;
+      await pause(pauseMs);
+    }
+  }
+}
+
+/** Removes a file or folder that nothing depends on any more. Returns the error instead of rejecting, because the work is done either way. */
+export async function removeTemporary(path: string): Promise<Error | undefined> {
+  try {
+    await retryWhileHeld(() => fs.rmSync(path, { recursive: true, force: true }));
+    return undefined;
+  } catch (error) {
+    return error as Error;
+  }
+}
