@@ -265,7 +265,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/simulator
       '@quorate/storage-file':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/storage-file
       '@quorate/storage-memory':
         specifier: workspace:^
@@ -364,7 +364,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/failure-detector
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/interface
       '@quorate/replica':
         specifier: workspace:*
@@ -752,7 +752,7 @@ importers:
   packages/engine-rocksdb:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
       '@quorate/shards':
         specifier: workspace:*
@@ -1121,7 +1121,7 @@ importers:
         specifier: workspace:*
         version: link:../shards
       '@quorate/storage-file':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../storage-file
       '@quorate/storage-memory':
         specifier: workspace:^
@@ -1201,7 +1201,7 @@ importers:
   packages/simulator:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
       '@quorate/replica':
         specifier: workspace:*
@@ -1227,6 +1227,9 @@ importers:
       '@quorate/conformance':
         specifier: workspace:^
         version: link:../conformance
+      '@quorate/simulator':
+        specifier: workspace:*
+        version: link:../simulator
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43

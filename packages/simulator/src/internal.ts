@@ -5,3 +5,5 @@ export type { NetworkOptions } from './awaiting/virtual-nodes.ts';
 export { noDiskCounts } from './disk/disk-events.ts';
 export { createMachinesWithVolumes } from './machines.ts';
 export type { BootWithVolume, MachinesWithVolumes } from './machines.ts';
+export { platformRules, windowsDisk } from './disk/windows-disk.ts';
+export { withoutWindows, withWindows } from './plan/with-windows.ts';

@@ -4,6 +4,7 @@ import { SimCluster } from './cluster/sim-cluster.ts';
 import { diskEventKinds, noDiskCounts } from './disk/disk-events.ts';
 import type { DiskCounts } from './disk/disk-events.ts';
 import { SimMedium } from './disk/sim-medium.ts';
+import { platformRules } from './disk/windows-disk.ts';
 import { skipStaleMembers } from './recording/skip-stale-members.ts';
 import type { Violation } from './recording/ledger.ts';
 import type { Observer } from './recording/observer.ts';
@@ -197,12 +198,13 @@ function buildScene(setup: SimulationSetup): SimulationContext {
       // Recovery cannot tell a corrupt last batch from a torn write, so that case is excluded.
       sparesTail: () => true,
     });
+  const withRules = platformRules(plan, world.time);
   const cluster = new SimCluster({
     world,
     voters,
     learners,
     spares: plan.spares ?? 0,
-    assembly,
+    assembly: (context) => assembly({ ...context, disk: withRules(context.disk, context.host) }),
     tracing: tracing ?? false,
     numbering: plan.realCodec || plants !== undefined,
     medium,

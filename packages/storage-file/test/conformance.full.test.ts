@@ -10,14 +10,18 @@ describe.each([
   ['a disk that completes at once', killManifest, () => openSimHarness(fileStorage, 'kill', {})],
   ['a disk that writes short', killManifest, () => openSimHarness(fileStorage, 'kill', short)],
   ['a disk that loses power', powerManifest, () => openSimHarness(fileStorage, 'power', { deferred: true, torn: 'prefix' })],
-  ['segments of 4 KiB', killManifest, () => openSimHarness(fileStorage, 'kill', { deferred: true }, 4096)],
+  [
+    'Windows, with segments of 4 KiB',
+    killManifest,
+    () => openSimHarness(fileStorage, 'kill', { deferred: true, windows: true }, 4096),
+  ],
   ['the disk of this machine', killManifest, () => openDiskHarness(fileStorage)],
 ] as const)('a storage on %s', (_name, manifest, open) => {
   for (const { title, skipped, run } of plan(storageSuite(open), manifest)) test.skipIf(skipped)(title, run);
 });
 
-describe('a shared storage on segments of 4 KiB that lose power', () => {
-  const cases = sharedStorageSuite(() => openSimHarness(fileSharedStorage, 'power', { deferred: true }, 4096), {
+describe('a shared storage on Windows, with segments of 4 KiB that lose power', () => {
+  const cases = sharedStorageSuite(() => openSimHarness(fileSharedStorage, 'power', { deferred: true, windows: true }, 4096), {
     checksCaller: true,
   });
   for (const { title, skipped, run } of plan(cases, powerManifest)) test.skipIf(skipped)(title, run);

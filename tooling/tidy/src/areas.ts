@@ -29,7 +29,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
   'replicated-log': { runtime: ['interface', 'quorum'], development: [] },
   core: { runtime: ['interface', 'quorum', 'replicated-log'], development: ['conformance', 'core-tooling'] },
   links: { runtime: ['interface'], development: [] },
-  adapter: { runtime: ['interface', 'links'], development: ['conformance', 'link-tooling'] },
+  adapter: { runtime: ['interface', 'links'], development: ['conformance', 'simulator', 'link-tooling'] },
   runtime: { runtime: ['interface'], development: [] },
   // Of the adapters, a member uses only the codec and the failure detector. Its own tests check that.
   member: { runtime: ['interface', 'adapter', 'runtime'], development: ['conformance', 'core', 'simulator'] },

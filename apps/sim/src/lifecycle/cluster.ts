@@ -155,7 +155,8 @@ export class Cluster {
     const { scene, setup, standby } = this;
     const { plan, settings } = scene;
     const { name } = machine;
-    const { host, disk } = boot;
+    const { host } = boot;
+    const disk = scene.withRules(boot.disk, host);
     const files = { directory: 'data', disk, host, reserve: false, segmentBytes: plan.segmentBytes };
     const storage: Storage = (setup.onNodes ? fileSharedStorage : fileStorage)(files);
     this.copies.watch(machine, storage, () => machine.boot === boot);

@@ -1,5 +1,6 @@
 import { createRandomSource, drawKinds, referencePlan } from '@quorate/simulator';
 import type { NodeAction, Plan } from '@quorate/simulator';
+import { withWindows } from '@quorate/simulator/internal';
 import { pick } from '../workloads/pick.ts';
 
 /** The workloads that start members or nodes as a program does. */
@@ -77,7 +78,7 @@ export function lifecyclePlan(seed: number, seconds: number, onNodes: boolean): 
     ...(next() < 0.4 && { engines }),
     lifecycle,
   };
-  return { ...plan, nodeActions: drawActions(plan, next, !onNodes) };
+  return withWindows({ ...plan, nodeActions: drawActions(plan, next, !onNodes) });
 }
 
 function drawActions(

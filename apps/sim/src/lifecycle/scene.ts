@@ -1,6 +1,6 @@
 import { createRandomSource, drawKinds } from '@quorate/simulator';
 import type { InvariantName, Plan, Violation } from '@quorate/simulator';
-import { createMachinesWithVolumes } from '@quorate/simulator/internal';
+import { createMachinesWithVolumes, platformRules } from '@quorate/simulator/internal';
 import type { MachinesWithVolumes } from '@quorate/simulator/internal';
 import { invariant } from '@quorate/interface';
 import { noMarks } from '../coverage.ts';
@@ -17,6 +17,7 @@ export class Scene {
   readonly settings: NonNullable<Plan['lifecycle']>;
   readonly world: MachinesWithVolumes;
   readonly next: () => number;
+  readonly withRules: ReturnType<typeof platformRules>;
   readonly violations: Violation[] = [];
   readonly marks: CoverageCounts = noMarks();
   readonly lines: TraceLine[] = [];
@@ -27,6 +28,7 @@ export class Scene {
     this.settings = plan.lifecycle;
     const network = { idleMs: this.timeouts(5), ...(plan.distancesMs && { distancesMs: plan.distancesMs }) };
     this.world = createMachinesWithVolumes(plan.seed, nodeCrc32, network);
+    this.withRules = platformRules(plan, this.world.time);
     this.next = createRandomSource(plan.seed).stream(drawKinds.workload);
   }
 

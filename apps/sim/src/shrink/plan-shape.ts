@@ -17,6 +17,8 @@ const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
   spares: true,
 };
 
+const windows = { heldFiles: 0 };
+
 type OptionalKey<T> = { [K in keyof T]-?: undefined extends T[K] ? K : never }[keyof T];
 
 /**
@@ -39,10 +41,11 @@ export function shapedPlan(
     quiesceProblem(plan.quiesce) ??
     enginesProblem(plan.engines) ??
     differenceOf(0, plan.scrubIntervalMs ?? 0, 'plan.scrubIntervalMs') ??
+    (plan.disk.windows === undefined ? undefined : differenceOf(windows, plan.disk.windows, 'plan.disk.windows')) ??
     lifecycleProblem(plan) ??
     nodesProblem(plan);
   return problem === undefined
-    ? { plan, unknown: unknownFields({ ...defaults, ...optionalFields }, value, 'plan') }
+    ? { plan, unknown: unknownFields({ ...defaults, ...optionalFields, disk: { ...defaults.disk, windows } }, value, 'plan') }
     : { problem };
 }
 

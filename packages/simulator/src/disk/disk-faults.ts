@@ -1,5 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
+import { heldFileAdvice } from '@quorate/interface/internal';
 
 /** The duration of an operation: `ms`, plus a random time of up to `spreadMs`. */
 export interface Latency {
@@ -80,6 +81,8 @@ const causes = {
   ENOSPC: { code: 'E_DISK_FULL', advice: 'Free space, then restart.', exit: 74 },
   EMFILE: { code: 'E_DISK_FILES', advice: 'Raise the limit on open files, then restart.', exit: 74 },
   EROFS: { code: 'E_DISK_ACCESS', advice: 'Mount the file system for writing.', exit: 74 },
+  EPERM: { code: 'E_DISK_ACCESS', advice: heldFileAdvice as string, exit: 74 },
+  EBUSY: { code: 'E_DISK_ACCESS', advice: heldFileAdvice as string, exit: 74 },
   ENOENT: { code: 'E_DISK_MISSING', advice: 'Put it back, or correct the path.', exit: 74 },
   EEXIST: { code: 'E_DISK_TYPE', advice: 'Correct the path.', exit: 78 },
   ENOTDIR: { code: 'E_DISK_TYPE', advice: 'Correct the path.', exit: 78 },

@@ -122,6 +122,11 @@ export interface DiskPlan {
    * them.
    */
   readonly tornSectors: number;
+  /**
+   * If present, the disks follow the rules of Windows: no open file is replaced, and a sync needs write access. `heldFiles` is the
+   * probability that another program holds a new file for a moment, during the fault phase. Default: the rules of POSIX.
+   */
+  readonly windows?: { readonly heldFiles: number };
 }
 
 /** The load that the clients generate. */

@@ -3,6 +3,7 @@ import type { Crc32 } from '@quorate/interface';
 import { wholeState } from '@quorate/member/assembly';
 import { referencePlan, simulate } from '@quorate/simulator';
 import type { Observer, Plan, SimulationContext, SimulationResult } from '@quorate/simulator';
+import { withWindows } from '@quorate/simulator/internal';
 import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import { FuzzRun } from './checks/fuzz-run.ts';
 import { noop, numbered } from './checks/numbered-machine.ts';
@@ -65,7 +66,10 @@ export class Fuzzer {
   }
 
   planOf(protocol: SimulatedProtocol, seed: number, seconds: number): Plan {
-    return fuzzPlan(protocol, { seed, seconds, skipFaults: this.options.skipFaults });
+    const { skipFaults, storage, windowsRules } = this.options;
+    const plan = fuzzPlan(protocol, { seed, seconds, skipFaults });
+    if (windowsRules === undefined && storage === undefined) return withWindows(plan);
+    return windowsRules === true ? withWindows(plan, 1) : plan;
   }
 
   /** Rebuilds the shrunk plan that a value of the option `replay` stands for. Rejects with `E_USAGE` if it cannot. */
@@ -90,6 +94,8 @@ export class Fuzzer {
     const setup = simulationSetup(protocol, plan, {
       stateMachine: () => run.stateMachine(starting),
       storage: options.storage,
+      // The plan already follows the option.
+      windowsRules: true,
       // The run tells repeated commands by their numbers.
       isUnique: () => false,
       loadCommand: (ordinal, bytes) => numbered(noop, encodeText(String(ordinal).padEnd(bytes))),

@@ -87,6 +87,8 @@ export interface FuzzOptions<State, Command, Reply> {
   readonly protocols?: readonly ('raft' | 'multi-paxos' | 'zab' | FuzzProtocol)[];
   /** Creates a member's storage at each of its starts. It must keep its data on the given `disk`. Default: the file storage. */
   readonly storage?: (context: AssemblyContext) => Storage;
+  /** Whether the disks follow the rules of Windows. Default: in some seeds with the file storage, and never with your own `storage`. */
+  readonly windowsRules?: boolean;
   /** The kinds of faults to leave out. Default: none. */
   readonly skipFaults?: readonly FaultKind[];
   /** The maximum number of runs to spend on shrinking a failure. Default 400. */

@@ -43,6 +43,7 @@ const table: OptionTable<ResolvedFuzzOptions> = {
     seconds: { wholeFrom: 1, upTo: 86_400 },
     protocols: protocolsRule,
     storage: { type: 'function' },
+    windowsRules: { oneOf: [true, false] },
     skipFaults: {
       words: `a list of ${faultKinds.join(', ')}`,
       accepts: (value) => Array.isArray(value) && value.every((item) => faultKinds.some((kind) => kind === item)),
@@ -60,6 +61,7 @@ const table: OptionTable<ResolvedFuzzOptions> = {
     seconds: 4,
     protocols: builtInNames as ResolvedFuzzOptions['protocols'],
     storage: undefined,
+    windowsRules: undefined,
     skipFaults: [],
     shrinkRuns: 400,
     replay: undefined,

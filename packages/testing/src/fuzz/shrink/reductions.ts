@@ -1,4 +1,5 @@
 import type { Action, Plan } from '@quorate/simulator';
+import { withoutWindows } from '@quorate/simulator/internal';
 
 /** A smaller plan, and a description of the difference. */
 export interface Reduction {
@@ -80,6 +81,7 @@ function simplerSettings(plan: Plan): readonly Reduction[] {
     ['fifo links', { delivery: 'fifo' }],
     ['no jitter', { network: { ...network, jitterMs: 0 } }],
     ['an event loop without delays', { loop: { inputsPerTurn: 64, turnMs: 0, lookMs: 0 } }],
+    ['disks with the rules of POSIX', withoutWindows(plan)],
     ['writes without latency', { disk: { ...disk, writeMs: 0 } }],
     ['syncs without latency', { disk: { ...disk, writeMs: 0, syncMs: 0 } }],
     ['ordinary limits', { limits: {} }],

@@ -5,6 +5,7 @@ import type { MultiPaxosOptions } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
 import { createRandomSource, drawPlan, referencePlan } from '@quorate/simulator';
 import type { Plan, PlanChoice, RandomSource } from '@quorate/simulator';
+import { withWindows } from '@quorate/simulator/internal';
 import { zab } from '@quorate/zab';
 import { omissionsOf, withoutOmissions } from './omissions.ts';
 
@@ -78,7 +79,7 @@ function fraction(value: number): number {
 
 /** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. */
 export function planOf(protocol: SimulatedProtocol, seed: number, seconds: number): Plan {
-  return drawPlanFor(protocol, createRandomSource(seed), { seed, chaosMs: seconds * 1000 });
+  return withWindows(drawPlanFor(protocol, createRandomSource(seed), { seed, chaosMs: seconds * 1000 }));
 }
 
 const clusterSizes = [1, 2, 3, 4, 5, 6, 7];

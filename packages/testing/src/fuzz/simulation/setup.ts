@@ -3,6 +3,7 @@ import { fixedTimeout } from '@quorate/failure-detector';
 import { ConsensusError } from '@quorate/interface';
 import type { MessageCodec, StateMachine, Storage } from '@quorate/interface';
 import type { Assembly, AssemblyContext, Plan, SimulationSetup } from '@quorate/simulator';
+import { withoutWindows } from '@quorate/simulator/internal';
 import { fileStorage } from '@quorate/storage-file';
 import { HandleCodec } from './handle-codec.ts';
 import type { SimulatedProtocol } from './protocols.ts';
@@ -13,6 +14,8 @@ export interface SimulatedService {
   stateMachine(): StateMachine & { stateHash(): number };
   /** Creates the storage of one member, on its simulated disk. Default: the file storage. */
   readonly storage?: ((context: AssemblyContext) => Storage) | undefined;
+  /** Whether a plan's `disk.windows` applies. Default: only to the file storage. */
+  readonly windowsRules?: boolean | undefined;
   /** True for commands that occur only once in a run. */
   isUnique(command: Uint8Array): boolean;
   /** Returns a command of about this many bytes that changes nothing. Each ordinal gives a different one. */
@@ -29,7 +32,7 @@ export function simulationSetup(
 ): Omit<SimulationSetup, 'crc32' | 'workload' | 'observers'> {
   const core = protocol.core(plan);
   return {
-    plan,
+    plan: (service.windowsRules ?? service.storage === undefined) ? plan : withoutWindows(plan),
     assembly: assembly(protocol, plan, service),
     isUnique: (command) => service.isUnique(command),
     electsThroughPartialLinks: core.abilities.electsThroughPartialLinks,
