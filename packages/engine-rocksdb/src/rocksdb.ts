@@ -1,6 +1,5 @@
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, renameSync, rmSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import process from 'node:process';
+import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { failure, resolveOptions } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import type { RecordEngine } from '@quorate/shards';
@@ -8,6 +7,7 @@ import type { EngineDatabase, EngineRequest } from '@quorate/shards/internal';
 import { loadBinding } from './binding.ts';
 import type { Binding } from './binding.ts';
 import { checkRecordTypes } from './check-record-types.ts';
+import { makeDurably, retryWhileHeld, syncDirectory } from './directories.ts';
 import { failureOf } from './failure-of.ts';
 import { RocksDatabase } from './rocks-database.ts';
 
@@ -83,8 +83,8 @@ function setAside(directory: string, keepsEarlier = false): Failure | undefined 
   const target = keepsEarlier && existsSync(first) ? second : first;
   try {
     for (const name of databasesIn(directory)) {
-      for (const path of [second, target]) rmSync(path, { recursive: true, force: true });
-      renameSync(join(directory, name), target);
+      for (const path of [second, target]) retryWhileHeld(() => rmSync(path, { recursive: true, force: true }));
+      retryWhileHeld(() => renameSync(join(directory, name), target));
       syncDirectory(directory);
     }
     return undefined;
@@ -95,22 +95,4 @@ function setAside(directory: string, keepsEarlier = false): Failure | undefined 
 
 function databasesIn(directory: string): string[] {
   return existsSync(directory) ? readdirSync(directory).filter((name) => name.startsWith(prefix)) : [];
-}
-
-/** RocksDB syncs its own directory, but not that directory's entry in its parent. */
-function makeDurably(path: string): void {
-  const parent = dirname(path);
-  if (!existsSync(parent)) makeDurably(parent);
-  if (!existsSync(path)) mkdirSync(path, { mode: 0o700 });
-  syncDirectory(parent);
-}
-
-function syncDirectory(path: string): void {
-  if (process.platform === 'win32') return;
-  const descriptor = openSync(path, 'r');
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
 }

@@ -15,3 +15,4 @@ export { PacedTransport } from './pacing/paced-transport.ts';
 export { saturationText } from './pacing/saturation.ts';
 export { fragmentsBit, pacedClientVersion } from './pacing/format.ts';
 export { heldFileAdvice, heldFilePauseMs, HeldFileRetries, mayBeHeld } from './storage/held-files.ts';
+export { directorySyncFlags, lacksDirectorySync } from './storage/directory-sync.ts';

@@ -1,6 +1,7 @@
-import { accessSync, constants, mkdtempSync, rmSync } from 'node:fs';
+import { accessSync, constants, mkdtempSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { FlagValue } from '@quorate/server/service';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import { isVolatile, machineInfo } from '../measure/calibrate/machine-info.ts';
 import { runCalibration } from '../measure/calibrate/run-calibration.ts';
 import type { BenchRun } from '../measure/bench-run.ts';
@@ -50,7 +51,7 @@ export async function runCommand(options: MeasuringCommand, io: CommandIo): Prom
     return exit;
   } finally {
     removeHandlers();
-    rmSync(directory, { recursive: true, force: true });
+    await removeTemporary(directory);
   }
 }
 

@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Writable } from 'node:stream';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import { machineInfo } from '../measure/calibrate/machine-info.ts';
 import { RequestChild } from '../measure/child/request-child.ts';
 import { replyTo } from '../measure/child/serve-requests.ts';
@@ -62,7 +63,7 @@ const handlers: Agent = {
   },
   signal: ({ id, signal }) => members.get(id)?.signal(signal) ?? 0,
   close: (id) => members.get(id)?.close(),
-  remove: (directory) => rm(directory, { recursive: true, force: true }),
+  remove: (directory) => removeTemporary(directory),
   clock: (): number => performance.timeOrigin + performance.now(),
   cpu: () => readCpu(pids()),
   exit: (): void => process.exit(),

@@ -8,6 +8,9 @@ import Sqlite from 'better-sqlite3';
 import { checkPages } from './check.mjs';
 import { Database, sync } from './database.mjs';
 
+/** On Windows, a virus scanner may hold a file for a moment. Node repeats only a recursive removal. */
+const removal = { recursive: true, force: true, maxRetries: 9 };
+
 /** A commit blocks the event loop, for about 10 ms with this many rows. */
 const rowsPerCheckpoint = 1000;
 const measureEveryMs = 100;
@@ -143,7 +146,7 @@ export class Engine {
   /** @type {DurableState['clear']} */
   clear(key, done) {
     this.#run(done, async () => {
-      await rm(join(this.directory, key), { recursive: true, force: true });
+      await rm(join(this.directory, key), removal);
       if (existsSync(this.directory)) await sync(this.directory);
       return undefined;
     });
@@ -209,7 +212,7 @@ export class Engine {
     const path = this.#pathOf(generation);
     return this.guard(() => {
       // A crash may have left a WAL of this name, which SQLite would apply to the new file.
-      for (const suffix of ['-wal', '-shm', '-journal', '']) rmSync(path + suffix, { force: true });
+      for (const suffix of ['-wal', '-shm', '-journal', '']) rmSync(path + suffix, removal);
       return { generation, path, file: openSync(path, 'wx', 0o600) };
     });
   }
@@ -235,8 +238,8 @@ export class Engine {
       const generation = Number(/^state-(\d+)\.db/u.exec(name)?.[1]);
       if (Number.isNaN(generation) || [...this.#databases].some((open) => open.generation === generation)) continue;
       // A migration may take a higher number at any time.
-      if (generation > this.#generation) rmSync(join(this.#folder, name), { force: true });
-      else await rm(join(this.#folder, name), { force: true });
+      if (generation > this.#generation) rmSync(join(this.#folder, name), removal);
+      else await rm(join(this.#folder, name), removal);
     }
   }
 

@@ -1,6 +1,7 @@
 import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { mayBeHeld } from '@quorate/interface/internal';
 import type { TtlDeadline, TtlDeadlines } from '../agent/catalog/ttl-deadlines.ts';
 import { decodeJson } from '../machine/json.ts';
 
@@ -72,8 +73,15 @@ export class DeadlineFile implements TtlDeadlines {
     this.#write(() => {
       // A member with a storage of its own has no data directory yet.
       mkdirSync(dirname(this.#path), { recursive: true, mode: 0o700 });
-      writeFileSync(`${this.#path}.new`, [...this.#deadlines.values()].map(lineOf).join(''), { mode: 0o600, flush: true });
-      renameSync(`${this.#path}.new`, this.#path);
+      const text = [...this.#deadlines.values()].map(lineOf).join('');
+      writeFileSync(`${this.#path}.new`, text, { mode: 0o600, flush: true });
+      try {
+        renameSync(`${this.#path}.new`, this.#path);
+      } catch (error) {
+        if (!mayBeHeld(error, process.platform)) throw error;
+        // A heartbeat cannot wait for a held file. If the process dies within this write, the TTLs only start again.
+        writeFileSync(this.#path, text, { mode: 0o600, flush: true });
+      }
       this.#lines = this.#deadlines.size;
       this.#isFailing = false;
     });

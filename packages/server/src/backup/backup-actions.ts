@@ -1,8 +1,9 @@
-import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { at } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { FlagValues } from '../cli/flag-values.ts';
 import { createMetrics, clusterIdOf, genesisOf, memberId } from '@quorate/member/assembly';
@@ -176,13 +177,12 @@ async function withReaders<T>(
   const own = readerOf(service, flags);
   if (own.machine.durable === undefined) return use(own, own);
   const dataDir = mkdtempSync(join(tmpdir(), 'quorate-scratch-'));
-  const remove = (): void => rmSync(dataDir, { recursive: true, force: true });
-  const cancel = onInterruption(remove);
+  const cancel = onInterruption(() => void removeTemporary(dataDir));
   try {
     return await use(own, readerOf(service, { ...flags, dataDir }));
   } finally {
     cancel();
-    remove();
+    await removeTemporary(dataDir);
   }
 }
 

@@ -33,9 +33,16 @@ export function findForeignData(
   return file === undefined ? undefined : { program: 'ZooKeeper', path: file };
 }
 
+/** What macOS and Windows leave in a folder that was viewed, and at the root of a volume. */
+const systemEntries =
+  /^(?:\.DS_Store|\._.+|\.localized|\.fseventsd|\.Spotlight-V100|\.Trashes|\.TemporaryItems|Thumbs\.db|desktop\.ini|\$RECYCLE\.BIN|System Volume Information)$/iu;
+
 /** Returns true for entries that a fresh volume, or one prepared for ZooKeeper, contains before any data is written. */
 export function isHarmless(directory: string, name: string): boolean {
-  return /^(?:lost\+found|myid|initialize|zoo\.cfg.*)$/u.test(name) || (name === 'version-2' && !hasFiles(directory, name));
+  if (systemEntries.test(name)) return true;
+  return (
+    /^(?:lost\+found|\.gitkeep|myid|initialize|zoo\.cfg.*)$/u.test(name) || (name === 'version-2' && !hasFiles(directory, name))
+  );
 }
 
 function hasFiles(directory: string, path: string): boolean {

@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { accessSync, constants, existsSync, promises as files, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { directorySyncFlags, lacksDirectorySync } from '@quorate/interface/internal';
+import { removeTemporary, retryWhileHeld } from '@quorate/storage-file/internal';
 import { CommandError } from './command-error.ts';
 import { onInterruption } from './interruption.ts';
 
@@ -24,22 +26,31 @@ export async function withNewFile<T>(
   refuseExisting(path);
   accessSync(dirname(path), constants.W_OK);
   const partial = `${path}.${randomBytes(4).toString('hex')}.part`;
-  const remove = (): void => rmSync(partial, { force: true });
-  const cancel = onInterruption(remove);
+  const cancel = onInterruption(() => void removeTemporary(partial));
   try {
     const result = await fill(async (chunks) => {
-      remove();
-      // Created synchronously, or a worker thread could create the file just after a signal has removed it.
-      writeFileSync(partial, '', { flag: 'wx', mode: 0o600 });
-      await files.writeFile(partial, chunks, { flag: 'r+', flush: true });
+      await retryWhileHeld(() => {
+        rmSync(partial, { force: true });
+        // Created synchronously, or a worker thread could create the file just after a signal has removed it.
+        writeFileSync(partial, '', { flag: 'wx', mode: 0o600 });
+      });
+      const file = await retryWhileHeld(() => files.open(partial, 'r+'));
+      try {
+        await files.writeFile(file, chunks);
+        await file.sync();
+      } finally {
+        await file.close();
+      }
     }, partial);
-    refuseExisting(path);
-    renameSync(partial, path);
+    await retryWhileHeld(() => {
+      refuseExisting(path);
+      renameSync(partial, path);
+    });
     await syncDirectory(dirname(path));
     return result;
   } finally {
+    await removeTemporary(partial);
     cancel();
-    remove();
   }
 }
 
@@ -49,7 +60,12 @@ function refuseExisting(path: string): void {
 }
 
 async function syncDirectory(path: string): Promise<void> {
-  if (process.platform === 'win32') return;
-  const directory = await files.open(path);
-  await directory.sync().finally(() => directory.close());
+  try {
+    const directory = await files.open(path, directorySyncFlags(process.platform));
+    await directory.sync().finally(() => directory.close());
+  } catch (error) {
+    if (!lacksDirectorySync(error)) throw error;
+    const what = `this file system cannot sync directories (${path}, got ${(error as NodeJS.ErrnoException).code})`;
+    process.emitWarning(`${what}, so a power failure may lose the new file. Use a local disk if that matters.`, 'QuorateWarning');
+  }
 }

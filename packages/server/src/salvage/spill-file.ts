@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Spill } from '@quorate/shards/internal';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import { CommandError } from '../offline/command-error.ts';
 
 /** Opens a temporary file in `folder`. It has no name, so that not even a killed process leaves records behind. */
@@ -20,7 +21,7 @@ export function spillFile(folder: string): { readonly spill: Spill; readonly clo
   };
   const path = join(folder, `salvage.${randomBytes(8).toString('hex')}.part`);
   let file: number | undefined = guarded(() => openSync(path, 'wx+', 0o600));
-  unlinkSync(path);
+  void removeTemporary(path);
   const readerOf = (position: number, length: number) => (): Uint8Array =>
     guarded(() => {
       const bytes = new Uint8Array(length);

@@ -1,12 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { heldFilePauseMs } from '@quorate/interface/internal';
+import { directorySyncFlags, heldFilePauseMs, lacksDirectorySync } from '@quorate/interface/internal';
 import type { DescriptorReserve } from './descriptor-reserve.ts';
 
 type Done = (error: NodeJS.ErrnoException | null) => void;
-
-// The error codes of file systems that cannot sync directories, such as the shared folders of some virtual machines and file servers.
-const unsyncable = new Set(['EPERM', 'EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EISDIR', 'EBADF']);
 
 /** Creates directories and syncs their entries, as far as the file system allows. */
 export class DirectoryNames {
@@ -41,18 +38,15 @@ export class DirectoryNames {
 
   sync(directory: string, done: Done, attempts = 1): void {
     const finish = (error: NodeJS.ErrnoException | null): void => {
-      const { code = '' } = error ?? {};
-      if (!unsyncable.has(code)) return done(error);
-      this.#warnOnce(directory, code);
+      if (!lacksDirectorySync(error)) return done(error);
+      this.#warnOnce(directory, String(error?.code));
       done(null);
     };
-    // Windows flushes only a handle with write access, while POSIX refuses to open a directory for writing.
-    const isWindows = process.platform === 'win32';
-    this.#descriptors.open(directory, isWindows ? 'r+' : 'r', (error, descriptor) => {
+    this.#descriptors.open(directory, directorySyncFlags(process.platform), (error, descriptor) => {
       const pauseMs = error?.code === 'EBUSY' ? heldFilePauseMs(attempts) : undefined;
       if (pauseMs !== undefined) return void setTimeout(() => this.sync(directory, done, attempts + 1), pauseMs);
       // An ordinary user has no write access to a parent such as C:\, which says nothing about the file system.
-      if (isWindows && error?.code === 'EPERM' && !this.#isLocked(directory)) return done(null);
+      if (process.platform === 'win32' && error?.code === 'EPERM' && !this.#isLocked(directory)) return done(null);
       // A directory that cannot even be opened as a file cannot be synced either.
       if (error) return finish(error);
       fs.fsync(descriptor, (unsynced) => {

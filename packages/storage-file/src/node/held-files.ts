@@ -15,12 +15,17 @@ export async function retryWhileHeld<Result>(call: () => Result | Promise<Result
   }
 }
 
-/** Removes a file or folder that nothing depends on any more. Returns the error instead of rejecting, because the work is done either way. */
-export async function removeTemporary(path: string): Promise<Error | undefined> {
+/**
+ * Removes a file or folder that nothing depends on any more. A failure is only a warning, because the work is done either way. The first
+ * attempt is synchronous, so a process that is about to end can call this too.
+ */
+export async function removeTemporary(path: string): Promise<void> {
   try {
     await retryWhileHeld(() => fs.rmSync(path, { recursive: true, force: true }));
-    return undefined;
   } catch (error) {
-    return error as Error;
+    process.emitWarning(
+      `the temporary ${path} is left behind, and may be deleted (${(error as Error).message})`,
+      'QuorateWarning',
+    );
   }
 }

@@ -1,5 +1,6 @@
-import { closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, fdatasyncSync, mkdtempSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import type { SyncCalibration } from '../../report/result/calibration.ts';
 import { quantile } from '../statistics/median.ts';
 
@@ -35,7 +36,7 @@ export function syncTimes(
     }
   } finally {
     closeSync(file);
-    rmSync(folder, { recursive: true });
+    void removeTemporary(folder);
   }
   const p50Ms = quantile(times, 0.5);
   const sum = times.reduce((all, one) => all + one, 0);

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { at } from '@quorate/interface';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import type { Closable } from '../../measure/child-processes.ts';
 import { RequestChild } from '../../measure/child/request-child.ts';
 import type { Footprint, Outage, Usage } from '../../report/result/many-groups.ts';
@@ -127,7 +128,7 @@ export class HostCluster implements Closable {
 
   async close(): Promise<void> {
     await Promise.all(this.#hosts.map((host) => host.close()));
-    rmSync(this.#directory, { recursive: true, force: true });
+    await removeTemporary(this.#directory);
   }
 
   async #writeToAll(hosts: readonly RequestChild<HostRequests>[]): Promise<readonly number[]> {

@@ -1,7 +1,8 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { at } from '@quorate/interface';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
 import type { RemoteHost } from '../../hosts/remote-host.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';
@@ -159,7 +160,7 @@ class SystemCluster implements FailoverCluster {
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.all([...this.#started.values()].map((member) => member.close()));
-    await rm(this.#directory, { recursive: true, force: true });
+    await removeTemporary(this.#directory);
     // A lost host removes its files by itself.
     await Promise.allSettled(
       this.#plan.members.flatMap(({ name, directory }) => this.#hostOf(name)?.agent.ask('remove', directory) ?? []),

@@ -1,7 +1,8 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import { freePorts } from './free-ports.ts';
 import { type ClusterPlan, memberFlags, type MemberPlan, type MemberProcess, spawnMember } from './member-process.ts';
 
@@ -119,7 +120,7 @@ export async function createCluster(service: ServiceProgram, options: LaunchOpti
       const timer = setTimeout(() => void endAll('SIGKILL'), stopWithinMs);
       await endAll(signal);
       clearTimeout(timer);
-      if (!keep) await rm(directory, { recursive: true, force: true });
+      if (!keep) await removeTemporary(directory);
     },
   };
   return cluster;

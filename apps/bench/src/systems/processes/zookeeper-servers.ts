@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import { atPorts, untilMode } from './ensemble.ts';
 import type { Ensemble } from './ensemble.ts';
 import { freePorts } from './free-ports.ts';
@@ -79,7 +80,7 @@ export async function startZooKeeper(options: ZooKeeperOptions): Promise<Ensembl
   };
   const close = async (): Promise<void> => {
     await Promise.all(ports.map((_, position) => kill(position)));
-    rmSync(directory, { recursive: true, force: true });
+    await removeTemporary(directory);
   };
   await Promise.all(ports.map((_, position) => untilServing(position))).catch(async (error: unknown) => {
     await close();

@@ -1,9 +1,9 @@
 import { mkdtempSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { at } from '@quorate/interface';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import type { SystemDescription } from '../../../config/describe-config.ts';
 import { RequestChild } from '../../../measure/child/request-child.ts';
 import { freePorts } from '../../../systems/processes/free-ports.ts';
@@ -127,7 +127,7 @@ export class RealCluster {
     this.#running.clear();
     await Promise.all(this.#children.map((child) => child.close()));
     await this.network.close();
-    await rm(this.#directory, { recursive: true, force: true });
+    await removeTemporary(this.#directory);
   }
 
   #fork(): Child {

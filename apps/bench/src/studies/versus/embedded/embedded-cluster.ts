@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
+import { removeTemporary } from '@quorate/storage-file/internal';
 import type { Closable } from '../../../measure/child-processes.ts';
 import type { Slice } from '../../../report/result/scorecard.ts';
 import { freePorts } from '../../../systems/processes/free-ports.ts';
@@ -75,7 +76,7 @@ export class EmbeddedCluster implements Closable {
 
   async close(): Promise<void> {
     await Promise.all(this.#members.map((member) => member.close()));
-    rmSync(this.#directory, { recursive: true, force: true });
+    await removeTemporary(this.#directory);
   }
 
   async #leader(): Promise<{ readonly member: MemberProcess; readonly version: string }> {
