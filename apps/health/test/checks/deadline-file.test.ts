@@ -2,6 +2,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { refuse } from '../../../../tests/support/refuse-files.ts';
 import { DeadlineFile } from '../../src/checks/deadline-file.ts';
 
 const deadline = (id: string, atMs: number) => ({ id, registration: 1, atMs });
@@ -38,4 +39,14 @@ it('warns once if it cannot write, and catches up when it can', async () => {
   rmSync(`${path}.new`, { recursive: true });
   await expect.poll(() => open().get('a')?.atMs, { timeout: 30_000 }).toBe(2);
   expect(warnings).toEqual([expect.stringContaining('cannot be written')]);
+});
+
+it.each([
+  ['EPERM', 2, 0],
+  ['EIO', undefined, 1],
+])('writes in place only if the file is held: %s', (code, stored, warned) => {
+  const { open, warnings } = scratch();
+  refuse('rename', () => code);
+  open().set(deadline('a', 2));
+  expect([open().get('a')?.atMs, warnings.length]).toEqual([stored, warned]);
 });

@@ -49,7 +49,7 @@ test('any service backs up a directory, verifies, inspects and restores', async 
   expect(await run(['verify', file('copy')], { ...registerService, name: 'other' })).toMatch(
     /^65 E_BACKUP_FOREIGN: .*quorate-register/u,
   );
-  for (const path of ['new/myid', 'new/zoo.cfg', 'new/lost+found/1']) create(path);
+  for (const path of ['new/myid', 'new/zoo.cfg', 'new/lost+found/1', 'new/.DS_Store', 'new/Desktop.ini']) create(path);
   expect(await run(['restore', file('copy'), ...flags('new')])).toMatch(/^0 Restored .*n1 of cluster/u);
   const member = await openMember(options('new'));
   onTestFinished(() => member.close());

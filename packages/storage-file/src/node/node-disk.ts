@@ -87,7 +87,7 @@ class NodeDisk implements Disk {
   constructor(limits: SyncLimits, report: (text: string) => void, crc32: Crc32) {
     this.crc32 = crc32;
     this.#gauge = createSyncGauge(limits, () => this.#cpuWait.sinceMarkMs(performance.now()));
-    this.#names = new DirectoryNames(this.#descriptors, report, (name) => this.#lockOf(`${name}/`) !== undefined);
+    this.#names = new DirectoryNames(this.#descriptors, report, (name) => this.#locks.has(`${name}/lock`));
   }
 
   get syncMode(): SyncMode {
