@@ -13,11 +13,18 @@ const listenTexts: Readonly<Record<string, readonly [code: string, text: string]
   EAI_AGAIN: ['E_ADDRESS_UNKNOWN', 'the host name cannot be resolved at the moment. Check its spelling, or use an IP address'],
 };
 
+/** Ports above 1023 need no privilege. Windows denies those that Hyper-V has reserved, even to an administrator. */
+const reservedPort = [
+  'E_ADDRESS_DENIED',
+  'the system reserves or forbids this port. Choose another; on Windows, one outside the ranges that "netsh interface ipv4 show excludedportrange protocol=tcp" lists',
+] as const;
+
 /** Translates the system error of a failed `listen`, such as `EADDRINUSE`, into a transport failure with advice. */
 export function listenFailure(
   address: TcpAddress,
   error: { readonly code?: string | undefined; readonly message: string },
 ): TransportFailure {
-  const [code, text] = listenTexts[error.code ?? ''] ?? ['E_LISTEN', `${error.message}. Choose another address`];
+  const known = error.code === 'EACCES' && address.port > 1023 ? reservedPort : listenTexts[error.code ?? ''];
+  const [code, text] = known ?? ['E_LISTEN', `${error.message}. Choose another address`];
   return { code, text: `cannot listen at ${formatTcpUrl(address)}: ${text}.` };
 }

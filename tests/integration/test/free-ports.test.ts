@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
+import { createServer, Server } from 'node:net';
 import { createInterface } from 'node:readline';
 import { freePorts } from '@quorate/processes';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 test('gives ports that are free, each once, and none that an outgoing connection may take', async () => {
   const [first = 0] = await freePorts(1);
@@ -31,4 +31,18 @@ test('gives no port to two processes that begin their search at the same port', 
     ports.push(...JSON.parse(line));
   }
   expect(new Set(ports).size).toBe(240);
+});
+
+test('skips a range of ports that the system has reserved', async () => {
+  const [first = 0] = await freePorts(1);
+  const isReserved = (port: number): boolean => port > first && port <= first + 100;
+  const realListen = Reflect.get(Server.prototype, 'listen') as () => Server;
+  const listen = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, ...given: unknown[]) {
+    if (!isReserved((given[0] as { port: number }).port))
+      return Reflect.apply<Server, unknown[], Server>(realListen, this, given);
+    setImmediate(() => this.emit('error', Object.assign(new Error('EACCES'), { code: 'EACCES' })));
+    return this;
+  });
+  onTestFinished(() => listen.mockRestore());
+  expect((await freePorts(3)).map(isReserved)).toEqual([false, false, false]);
 });

@@ -70,7 +70,7 @@ test('a request beyond --jute-maxbuffer ends its connection; one within it may b
   await expect.poll(() => cluster.members[0].words(), polling).toMatch(/E_TOO_LARGE: .* raise --jute-maxbuffer/u);
 });
 
-test('a taken port stops a member that was told to use it, and not one that has it by default', async () => {
+test('a taken port stops a member that was told to use it, and a taken or reserved default port does not', async () => {
   const [zooKeeper, api, peer] = await freePorts(3);
   const taken = createServer().listen(zooKeeper, '127.0.0.1');
   onTestFinished(() => taken.close());
@@ -86,7 +86,7 @@ test('a taken port stops a member that was told to use it, and not one that has 
   const run = (...args) => {
     const child = spawn(process.execPath, args, { cwd: new URL('.', import.meta.url) });
     onTestFinished(() => child.kill('SIGKILL'));
-    const seen = { words: '', ended: once(child, 'close') };
+    const seen = { child, words: '', ended: once(child, 'close') };
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (seen.words += text));
     return seen;
   };
@@ -95,6 +95,18 @@ test('a taken port stops a member that was told to use it, and not one that has 
   const usual = run('--input-type=module', '-e', script, '--', ...flags);
   await expect.poll(() => usual.words, polling).toContain('is ready: raft, API');
   expect(usual.words).toContain(`${url} is already in use, so this member does not serve ZooKeeper's clients`);
+  usual.child.kill('SIGKILL');
+  await usual.ended;
+  const asReserved = `
+    const { Server } = await import('node:net');
+    const { emit } = Server.prototype;
+    Server.prototype.emit = function (name, ...values) {
+      if (name === 'error') values[0].code = 'EACCES';
+      return emit.call(this, name, ...values);
+    };`;
+  const reserved = run('--input-type=module', '-e', asReserved + script, '--', ...flags);
+  await expect.poll(() => reserved.words, polling).toContain('is ready: raft, API');
+  expect(reserved.words).toContain(`${url} is reserved by the system`);
 });
 
 test('flags that cannot work are refused together, and their advice starts a member', async () => {

@@ -25,9 +25,9 @@ function tryToListen(url: string): Promise<Failure | undefined> {
   if ('bad' in address) return Promise.resolve(undefined);
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy());
-    server.on('error', ({ code = '', message }: NodeJS.ErrnoException) => {
-      const [name, advice] = listenProblem(code);
-      resolve(failure(name, `cannot listen at ${url} (${message}), so no new cluster was forced. ${advice}.`, 78));
+    server.on('error', (error) => {
+      const [name, advice] = listenProblem(error);
+      resolve(failure(name, `cannot listen at ${url} (${error.message}), so no new cluster was forced. ${advice}.`, 78));
     });
     server.listen(address.port, address.host, () => server.close(() => resolve(undefined)));
   });

@@ -7,6 +7,15 @@ const addressProblems: Readonly<Record<string, readonly [code: string, advice: s
 };
 
 /** Maps the system error of a failed `listen`, such as `EADDRINUSE`, to an error code and advice. */
-export function listenProblem(systemCode: string): readonly [code: string, advice: string] {
-  return addressProblems[systemCode] ?? ['E_LISTEN', 'Free the address, or choose another one'];
+export function listenProblem(
+  error: NodeJS.ErrnoException & { readonly port?: number },
+): readonly [code: string, advice: string] {
+  const { code = '', port = 0, syscall } = error;
+  // Ports above 1023 need no privilege. Hyper-V reserves other ranges for TCP than for UDP, whose sockets fail in `bind`.
+  if (code === 'EACCES' && port > 1023) {
+    const command = `netsh interface ipv4 show excludedportrange protocol=${syscall === 'bind' ? 'udp' : 'tcp'}`;
+    const advice = `choose another; on Windows, one outside the ranges that "${command}" lists`;
+    return ['E_ADDRESS_DENIED', `The system reserves or forbids this port: ${advice}`];
+  }
+  return addressProblems[code] ?? ['E_LISTEN', 'Free the address, or choose another one'];
 }

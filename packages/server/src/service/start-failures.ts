@@ -25,8 +25,8 @@ export function must<T>(result: T | Failure): T {
 export function failureOf(error: unknown): Failure {
   if (isFailure(error)) return error;
   if (error instanceof StartError) return error.failure;
-  const { code = '', syscall, stack, message } = error as Partial<NodeJS.ErrnoException>;
+  const { syscall, stack, message } = error as Partial<NodeJS.ErrnoException>;
   if (syscall === undefined) return failure('E_INTERNAL', stack ?? String(error), 70);
-  const [name, advice] = listenProblem(code);
+  const [name, advice] = listenProblem(error as Error);
   return failure(name, `cannot listen for clients (${message}). ${advice}.`, 78);
 }

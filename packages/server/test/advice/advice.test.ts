@@ -62,7 +62,7 @@ describe('an address that the system refuses', () => {
     await count();
     for (const [code, text] of [
       ['EADDRINUSE', /^E_ADDRESS_IN_USE: .*choose another address/u],
-      ['EACCES', /^E_ADDRESS_DENIED: .*Choose a port above 1023/u],
+      ['EACCES', /^E_ADDRESS_DENIED: .*netsh interface ipv4 show excludedportrange protocol=tcp/u],
       ['EADDRNOTAVAIL', /^E_ADDRESS_UNAVAILABLE: .*Use the address of one of its network interfaces/u],
       ['ENOTFOUND', /^E_ADDRESS_UNKNOWN: .*use an IP address/u],
       ['EINVAL', /^E_LISTEN: .*Choose another address/u],

@@ -51,10 +51,12 @@ export async function openZooKeeperListener(
   });
   const { urls, servers } = await ports.catch((error: NodeJS.ErrnoException) => {
     server.close();
-    if (error.code !== 'EADDRINUSE' || flags.given?.has('listen-client-urls') !== false) throw error;
+    // Windows answers EACCES for a port that Hyper-V has reserved.
+    const isReserved = error.code === 'EACCES';
+    if ((error.code !== 'EADDRINUSE' && !isReserved) || flags.given?.has('listen-client-urls') !== false) throw error;
     const taken = flags.listenClientUrls.join(',');
     logger.warn(
-      `${taken} is already in use, so this member does not serve ZooKeeper's clients. Give --listen-client-urls with a free port.`,
+      `${taken} is ${isReserved ? 'reserved by the system' : 'already in use'}, so this member does not serve ZooKeeper's clients. Give --listen-client-urls with a free port.`,
     );
     return { urls: [], servers: [] };
   });
