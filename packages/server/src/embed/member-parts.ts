@@ -107,7 +107,8 @@ function urlRulesFor({ transport, scheme, insecure, peerTls, peerCurve }: PartOp
     };
   const isProtected = insecure || transport === 'memory' || (peerTls ?? peerCurve) !== undefined;
   return {
-    allowsOtherSchemes: false,
+    // In memory, a URL is only a name.
+    allowsOtherSchemes: transport === 'memory',
     missingSecurity: isProtected ? undefined : transport === 'zeromq' ? 'peerCurve' : 'peerTls',
   };
 }

@@ -36,7 +36,10 @@ test.concurrent.each(combinations)(
   120_000,
 );
 
-const [n1, n2, n3] = ['tcp://n1.invalid:1', 'tcp://n2.invalid:1', 'tcp://n3.invalid:1'];
+const urlsInMemory = [
+  ['memory://n1', 'memory://n2', 'memory://n3'],
+  ['tcp://n1.invalid:1', 'tcp://n2.invalid:1', 'tcp://n3.invalid:1'],
+] as const;
 
 async function open(options: WithParts<StateMemberOptions<{ total: number }, number, number>>) {
   const member = await openMember({
@@ -50,22 +53,38 @@ async function open(options: WithParts<StateMemberOptions<{ total: number }, num
   return member;
 }
 
-test('in memory, a URL is only a name, under which members join, are added and restart', async () => {
-  const first = await open({ state, name: 'n1', members: { n1 }, allowJoin: true });
-  await expect(open({ state, name: 'n1', members: { n1 } })).rejects.toMatchObject({ code: 'E_ADDRESS_IN_USE' });
-  const joining = { state, name: 'n2', members: { n2 }, join: n1, joinAsLearner: true, directory: newPath() };
-  const joined = await open(joining);
-  expect(await joined.execute(1, call)).toBe(1);
-  await joined.close();
-  expect(await (await open(joining)).execute(1, call)).toBe(2);
-  await first.addMember({ name: 'n3', peerUrls: [n3], learner: true }, call);
-  expect(await (await open({ state, name: 'n3', members: { n1, n3 }, existing: true })).execute(1, call)).toBe(3);
-}, 60_000);
+test.each(urlsInMemory)(
+  'in memory, %s is only a name, under which members join, are added and restart',
+  async (n1, n2, n3) => {
+    const first = await open({ state, name: 'n1', members: { n1 }, allowJoin: true });
+    await expect(open({ state, name: 'n1', members: { n1 } })).rejects.toMatchObject({ code: 'E_ADDRESS_IN_USE' });
+    const joining = { state, name: 'n2', members: { n2 }, join: n1, joinAsLearner: true, directory: newPath() };
+    const joined = await open(joining);
+    expect(await joined.execute(1, call)).toBe(1);
+    await joined.close();
+    expect(await (await open(joining)).execute(1, call)).toBe(2);
+    await first.addMember({ name: 'n3', peerUrls: [n3], learner: true }, call);
+    expect(await (await open({ state, name: 'n3', members: { n1, n3 }, existing: true })).execute(1, call)).toBe(3);
+  },
+  60_000,
+);
 
-test('nodes reach each other in memory', async () => {
-  const options = { members: { n1, n2, n3 }, machines: { counter: state }, transport: 'memory', storage: 'memory' } as const;
-  const nodes = await Promise.all(Object.keys(options.members).map((name) => openNode({ ...options, name })));
-  onTestFinished(async () => void (await Promise.all(nodes.map((node) => node.close()))));
-  await nodes[0]?.createGroup('a', { machine: 'counter', ...call });
-  for (const [i, node] of nodes.entries()) expect(await node.group('a', { machine: 'counter' }).execute(1, call)).toBe(i + 1);
+test.each(urlsInMemory)(
+  'nodes reach each other in memory, at URLs such as %s',
+  async (n1, n2, n3) => {
+    const options = { members: { n1, n2, n3 }, machines: { counter: state }, transport: 'memory', storage: 'memory' } as const;
+    const nodes = await Promise.all(Object.keys(options.members).map((name) => openNode({ ...options, name })));
+    onTestFinished(async () => void (await Promise.all(nodes.map((node) => node.close()))));
+    await nodes[0]?.createGroup('a', { machine: 'counter', ...call });
+    for (const [i, node] of nodes.entries()) expect(await node.group('a', { machine: 'counter' }).execute(1, call)).toBe(i + 1);
+  },
+  60_000,
+);
+
+test('a member in memory forces a new cluster without opening a port', async () => {
+  const options = { state, name: 'n1', members: { n1: 'memory://n1' }, directory: newPath() };
+  const first = await open(options);
+  await first.execute(1, call);
+  await first.close();
+  expect(await (await open({ ...options, forceNewCluster: true })).execute(1, call)).toBe(2);
 }, 60_000);
