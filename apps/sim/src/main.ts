@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { keepHangupIgnored, onTerminationSignal } from '@quorate/server/service';
+import { writableFolderAdvice } from '@quorate/server/internal';
 import { WorkerPool } from './campaign/worker-pool.ts';
 import { simProgram } from './cli/sim-program.ts';
 
@@ -34,5 +35,16 @@ export function main(): void {
       return (user + system) / 1000;
     },
   };
-  void simProgram(process.argv.slice(2), (jobs) => new WorkerPool(jobs), io).then((code) => (process.exitCode = code));
+  void simProgram(process.argv.slice(2), (jobs) => new WorkerPool(jobs), io).then(
+    (code) => (process.exitCode = code),
+    endOnFileError,
+  );
+}
+
+/** A report, trace or plan that cannot be written is no bug, so it gets advice instead of a stack trace. */
+function endOnFileError(error: unknown): void {
+  if (!(error instanceof Error && 'syscall' in error && 'path' in error)) throw error;
+  const text = `E_FILE: ${error.message}. Check the path and its permissions.${writableFolderAdvice(error)}\n`;
+  // Workers may still be running, and would keep the process alive.
+  process.stderr.write(text, () => process.exit(74));
 }

@@ -34,3 +34,4 @@ export { requestTimeoutOf } from './service/request-timeout.ts';
 export { protocolRequestForm, protocolRequestOf } from './api/protocol-request.ts';
 export { httpProtocolCommand, protocolCommand, type AskForProtocol } from './cli/protocol-command.ts';
 export { bodyProgressBytes, timeOutStalledBodies } from './http/body-timeout.ts';
+export { writableFolderAdvice } from './offline/writable-folder.ts';

@@ -126,3 +126,8 @@ describe('threads', () => {
     expect(await pool.run({ ...task, seed: 1 })).toBeUndefined();
   });
 });
+
+test('a report that cannot be written ends the program with advice instead of a stack trace', async () => {
+  const { code, err } = await start(['campaign', '--out', join(program, 'below-a-file')]);
+  expect([code, err]).toEqual([74, expect.stringMatching(/^E_FILE: .*Check the path and its permissions\.\n$/u)]);
+});

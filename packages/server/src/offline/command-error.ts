@@ -1,6 +1,7 @@
 import { isFailure } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
 import type { Problem } from '../cli/problem.ts';
+import { writableFolderAdvice } from './writable-folder.ts';
 
 const brand = Symbol.for('@quorate/server.CommandError');
 
@@ -38,5 +39,6 @@ export function throwProblems([first, ...others]: readonly Problem[]): void {
 /** Converts a system error, such as `ENOENT`, into `E_BACKUP_FILE`. Returns undefined for any other error. */
 export function fileError(error: unknown): CommandError | undefined {
   if (!(error instanceof Error) || !('syscall' in error)) return undefined;
-  return new CommandError('E_BACKUP_FILE', `${error.message}. Check the path, its permissions and the free space.`, 74);
+  const advice = `Check the path, its permissions and the free space.${writableFolderAdvice(error)}`;
+  return new CommandError('E_BACKUP_FILE', `${error.message}. ${advice}`, 74);
 }
