@@ -2,6 +2,8 @@ import { accessSync, constants, mkdtempSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { FlagValue } from '@quorate/server/service';
 import { removeTemporary } from '@quorate/storage-file/internal';
+import { writableFolderAdvice } from '@quorate/server/internal';
+import { measureCoarseTimers } from '../measure/calibrate/coarse-timers.ts';
 import { isVolatile, machineInfo } from '../measure/calibrate/machine-info.ts';
 import { runCalibration } from '../measure/calibrate/run-calibration.ts';
 import type { BenchRun } from '../measure/bench-run.ts';
@@ -15,6 +17,8 @@ import { ProgressBar } from './progress-bar.ts';
 import type { CommandIo } from './command-io.ts';
 import { writeReport } from './write-report.ts';
 import { outputFlags, provenanceOf } from './provenance.ts';
+import { distancesOf } from '../report/sections/distance.ts';
+import { longestRoundTripMs } from '../systems/distance/placement.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
 
@@ -40,7 +44,9 @@ export async function runCommand(options: MeasuringCommand, io: CommandIo): Prom
   try {
     directory = mkdtempSync(join(parent, 'quorate-bench-'));
   } catch (error) {
-    io.stderr(`E_DIRECTORY: ${textOf(error)} (--directory ${parent}). Use an existing, writable directory.\n`);
+    io.stderr(
+      `E_DIRECTORY: ${textOf(error)} (--directory ${parent}). Use an existing, writable directory.${writableFolderAdvice(error)}\n`,
+    );
     return filesExit;
   }
   const children = new ChildProcesses();
@@ -64,7 +70,9 @@ export function unwritableFiles(values: Values): readonly string[] {
       accessSync(dirname(resolve(path)), constants.W_OK);
       return [];
     } catch (error) {
-      return [`E_FILE: --${flag} ${path} cannot be written (${textOf(error)}). Use a path in an existing, writable directory.`];
+      return [
+        `E_FILE: --${flag} ${path} cannot be written (${textOf(error)}). Use a path in an existing, writable directory.${writableFolderAdvice(error)}`,
+      ];
     }
   });
 }
@@ -114,6 +122,7 @@ async function resultOf(
     progress.end();
   }
   const { cells, groups, failovers, detectors, simulated, checkPerf, warnings, notMeasured } = run;
+  const coarseTimers = await measureCoarseTimers(distancesOf(run).map(longestRoundTripMs));
   const result: BenchResult = {
     format: resultFormat,
     command,
@@ -124,6 +133,7 @@ async function resultOf(
     seconds: (io.wallMs() - startedMs) / 1000,
     interrupted: children.interrupted,
     machine,
+    ...(coarseTimers && { coarseTimers }),
     settings,
     calibration,
     cells,

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import type { FlagValue } from '@quorate/server/service';
+import { writableFolderAdvice } from '@quorate/server/internal';
 import { htmlReport } from '../report/html/html-report.ts';
 import { markdownReport } from '../report/markdown.ts';
 import { answersOnly, reportDocument } from '../report/report-document.ts';
@@ -69,7 +70,9 @@ export function writeFiles(
       if (content === '') stderr(`--${flag} ${path} is empty, because the run had no rounds.\n`);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      stderr(`E_FILE: the result could not be written (--${flag} ${path}: ${why}). Use a path in an existing directory.\n`);
+      stderr(
+        `E_FILE: the result could not be written (--${flag} ${path}: ${why}). Use a path in an existing directory.${writableFolderAdvice(error)}\n`,
+      );
       complete = false;
     }
   }

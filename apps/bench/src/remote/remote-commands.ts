@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { CommandError } from '@quorate/server/service';
 import type { FlagValue } from '@quorate/server/service';
+import { writableFolderAdvice } from '@quorate/server/internal';
 import type { CommandIo } from '../cli/command-io.ts';
 import { filesExit, interruptedExit, unavailableExit } from '../cli/exit-codes.ts';
 import { unwritableFiles } from '../cli/run-command.ts';
@@ -22,6 +23,8 @@ import { remoteReport } from './remote-report.ts';
 import { mergeResults, resultOf, resultsIn } from './remote-result.ts';
 import type { LoadSettings, RemoteResult } from './remote-result.ts';
 import { provenanceOf } from '../cli/provenance.ts';
+import { measureCoarseTimers } from '../measure/calibrate/coarse-timers.ts';
+import { timersText } from '../report/sections/timers.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
 
@@ -97,6 +100,8 @@ async function generate(argv: readonly string[], values: Values, io: CommandIo, 
   const problems = await cleanUp();
   await load.close();
   const notes = [...(signal.aborted ? ['The load was interrupted.'] : []), ...load.notes(), ...problems];
+  const coarseTimers = settings.rate > 0 ? await measureCoarseTimers([]) : undefined;
+  if (coarseTimers !== undefined) notes.push(timersText(coarseTimers));
   const generator = { id, shard, host: hostname(), endpoints: access.endpoints, provenance, notes, ...measured };
   const exit = report(resultOf(settings, [generator]), values, io);
   return problems.length > 0 ? 1 : exit;
@@ -146,7 +151,11 @@ function withFile<T>(use: () => T): T {
   try {
     return use();
   } catch (error) {
-    throw new CommandError('E_FILE', `${reasonOf(error)}. Check the path and its permissions.`, filesExit);
+    throw new CommandError(
+      'E_FILE',
+      `${reasonOf(error)}. Check the path and its permissions.${writableFolderAdvice(error)}`,
+      filesExit,
+    );
   }
 }
 

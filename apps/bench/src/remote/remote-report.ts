@@ -17,7 +17,7 @@ export function remoteReport({ settings, totals, generators }: RemoteResult): st
   const loop =
     offered === 0
       ? `closed loop, ${whole(settings.inFlight * generators.length)} in flight; latency from the send`
-      : `open loop, ${rate(offered)} offered; latency from the scheduled start, with up to 1 ms of timer delay`;
+      : `open loop, ${rate(offered)} offered; latency from the scheduled start, including the timer's delay`;
   const percentiles = { p50: latency.p50Ms, p90: latency.p90Ms, p99: latency.p99Ms, 'p99.9': latency.p999Ms, max: latency.maxMs };
   const figures = {
     Throughput: `${rate(totals.operationsPerSecond)}; in the worst ${settings.intervalSeconds} s, ${rate(totals.lowestPerSecond)}`,

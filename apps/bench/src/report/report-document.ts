@@ -28,6 +28,7 @@ import { checkPerfSection, machineSection, missingId, missingSection } from './s
 import { simulatedCommits, simulatedFailovers, simulatedRegions, simulatedRemainders } from './sections/simulated-tables.ts';
 import { simulatedFindings } from './sections/simulated-findings.ts';
 import { throughputSection } from './sections/throughput.ts';
+import { timersId, timersSection } from './sections/timers.ts';
 import { studyDocument } from './studies/study-reports.ts';
 import { protocolName, protocolsByName } from './systems.ts';
 import { changesDocument } from './changes/changes-document.ts';
@@ -50,7 +51,10 @@ export function reportDocument(source: ReportSource): ReportDocument {
   const page = baseline
     ? changesDocument(source, baseline)
     : resultsDocument({ ...source, ...(measured && { measured: withJointVerdicts(measured) }) });
-  return { ...page, sections: [...page.sections, provenanceSection(source)].flatMap((section) => section ?? []) };
+  return {
+    ...page,
+    sections: [timersSection(source), ...page.sections, provenanceSection(source)].flatMap((section) => section ?? []),
+  };
 }
 
 function resultsDocument(source: ReportSource): ReportDocument {
@@ -102,9 +106,9 @@ function ownDocument(measured: BenchResult): ReportDocument | undefined {
   return measured.scorecard && scorecardDocument(measured, measured.scorecard);
 }
 
-/** Keeps only the faults, the summary and the list of what was not measured. */
+/** Keeps only the warning about timers, the faults, the summary and the list of what was not measured. */
 export function answersOnly(document: ReportDocument): ReportDocument {
-  return { ...document, sections: document.sections.filter(({ id }) => [faultsId, answerId, missingId].includes(id)) };
+  return { ...document, sections: document.sections.filter(({ id }) => [timersId, faultsId, answerId, missingId].includes(id)) };
 }
 
 /** Removes the empty columns from a section's tables. */

@@ -22,11 +22,13 @@ export class HttpCaller {
 
   /** Sends a request. Rejects if the response is incomplete or is not JSON. */
   async call(method: 'GET' | 'POST', path: string, body?: object): Promise<HttpAnswer> {
-    const oneWayMs = Math.round(this.#roundTripMs / 2);
-    if (oneWayMs > 0) await sleep(oneWayMs);
+    // Timers count whole milliseconds, so the way back makes up for the rounding of the way there.
+    const thereMs = Math.round(this.#roundTripMs / 2);
+    const backMs = Math.round(this.#roundTripMs - thereMs);
+    if (thereMs > 0) await sleep(thereMs);
     const { status, fields } = await exchangeJson(new URL(path, this.endpoint), { method, agent: this.#agent }, body);
     if (fields === undefined) throw new Error(`the member responded with status ${status} and a body that is not JSON`);
-    if (oneWayMs > 0) await sleep(oneWayMs);
+    if (backMs > 0) await sleep(backMs);
     return { status, body: fields };
   }
 }

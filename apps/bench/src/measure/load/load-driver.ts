@@ -220,7 +220,7 @@ export class LoadDriver {
     });
   }
 
-  /** Sends the operations that are due. Timers have a resolution of 1 ms, so each response also triggers sending. */
+  /** Sends the operations that are due. Timers have a resolution of 1 ms at best, so each response also triggers sending. */
   #tick(): void {
     if (!this.#running) return;
     this.#sendDue();

@@ -6,6 +6,7 @@ import { cellText } from '../document.ts';
 import type { Block, Cell, Check, Column, ReportDocument, Row, Section, Statement, Table } from '../document.ts';
 import { answerId } from '../answer/answer-section.ts';
 import { faultsId } from '../sections/faults.ts';
+import { timersId } from '../sections/timers.ts';
 import { choicesMarkup, lessonMarkup, questionMarkup } from './answer-markup.ts';
 import { escaped } from './escape.ts';
 import { heatMapMarkup } from './heat-map-markup.ts';
@@ -18,9 +19,9 @@ import { stylesheet } from './stylesheet.ts';
 export function htmlReport({ title, subtitle, sections }: ReportDocument): string {
   const shown = sections.filter(({ blocks }) => blocks.length > 0);
   const answer = shown.find(({ id }) => id === answerId);
-  // Faults come before the summary, and are never collapsed.
-  const faults = shown.filter(({ id }) => id === faultsId);
-  const evidence = shown.filter((section) => section !== answer && section.id !== faultsId);
+  // Coarse timers and faults come before the summary, and are never collapsed.
+  const warnings = shown.filter(({ id }) => id === timersId || id === faultsId);
+  const evidence = shown.filter((section) => section !== answer && !warnings.includes(section));
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -40,7 +41,7 @@ ${hatching}
 ${subtitle === '' ? '' : `<p class="subtitle">${escaped(subtitle)}</p>`}
 </header>
 <main>
-${faults.map(sectionMarkup).join('')}${answer === undefined ? evidence.map(sectionMarkup).join('\n') : answerMarkup(answer, evidence)}
+${warnings.map(sectionMarkup).join('')}${answer === undefined ? evidence.map(sectionMarkup).join('\n') : answerMarkup(answer, evidence)}
 </main>
 </body>
 </html>

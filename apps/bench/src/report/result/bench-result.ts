@@ -7,7 +7,7 @@ import type { FaultStudy } from './fault-study.ts';
 import type { Group, Ratio } from './group.ts';
 import type { LoadCurve } from './load-curve.ts';
 import type { SimulatedSystems } from './simulated-systems.ts';
-import type { Machine, MeasuredHost } from './machine.ts';
+import type { CoarseTimers, Machine, MeasuredHost } from './machine.ts';
 import type { ManyGroups } from './many-groups.ts';
 import type { ShardStudy } from './shard-study.ts';
 import type { CheckPerf } from './check-perf.ts';
@@ -39,6 +39,8 @@ export interface BenchResult {
   /** True if the user interrupted the run. The result is then partial, and `notMeasured` says so. */
   readonly interrupted: boolean;
   readonly machine: Machine;
+  /** Absent if the timers were precise, and in older results. */
+  readonly coarseTimers?: CoarseTimers;
   /** The hosts of `compare --hosts`. `machine` then ran only the load, and there is no calibration. */
   readonly hosts?: readonly MeasuredHost[];
   /** Failovers after SIGSTOP. Only `compare --hosts` measures them. */

@@ -18,7 +18,7 @@ export interface Cell {
   readonly latency: Latency;
   /**
    * Only for an open loop: the latency from the actual send. It is lower than `latency` by the queueing time that a closed loop
-   * omits, plus up to 1 ms of timer delay.
+   * omits, plus the timer's delay.
    */
   readonly latencyFromSend: Latency | undefined;
   /** The median costs over the repeats. Undefined if none were counted. */

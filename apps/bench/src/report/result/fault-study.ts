@@ -1,3 +1,5 @@
+import type { CoarseTimers } from './machine.ts';
+
 /** The format identifier of the result of `quorate-bench faults`. */
 export const faultStudyFormat = 'quorate-bench-faults/1';
 
@@ -9,6 +11,8 @@ export interface FaultStudy {
   /** The systems that have figures. */
   readonly systems: readonly FaultSystem[];
   readonly faults: readonly FaultRow[];
+  /** Present if the runs of `--real` had coarse timers. */
+  readonly coarseTimers?: CoarseTimers;
 }
 
 /** The cluster that all systems get. */

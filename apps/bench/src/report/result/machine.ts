@@ -25,3 +25,11 @@ export interface MeasuredHost {
   /** The time of a TCP handshake with it: from the load generator, and then from each host. */
   readonly roundTripsMs: readonly number[];
 }
+
+/** What the timers of a machine took, if they fire only at ticks of several milliseconds. Times are medians in an idle process. */
+export interface CoarseTimers {
+  /** The time that a timer of 1 ms took. */
+  readonly tickMs: number;
+  /** The longest round trip of each distance in the run. */
+  readonly roundTrips: readonly { readonly askedMs: number; readonly tookMs: number }[];
+}

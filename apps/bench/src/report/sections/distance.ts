@@ -66,13 +66,14 @@ export function distanceColumns({
 const method =
   'The processes ran on this machine, and their messages were delayed, without jitter, loss or a limit on bandwidth.';
 
-function distancesOf({ cells, failovers }: BenchResult): readonly Distance[] {
+/** Returns the distance of each measurement that has one. */
+export function distancesOf({ cells, failovers }: Pick<BenchResult, 'cells' | 'failovers'>): readonly Distance[] {
   return [...cells, ...failovers].flatMap(({ system }) => system.distance ?? []);
 }
 
 function placementText({ roundTripMs: uniformMs, placement, leader, clients, shares, localReads }: Distance): string {
   if (uniformMs !== undefined)
-    return `A round trip between members took ${exactMs(uniformMs)}, and the clients were beside the leader.`;
+    return `A round trip between members was set to ${exactMs(uniformMs)}, and the clients were beside the leader.`;
   const sites = [...new Set(placement)].map((site) => {
     const count = placement.filter((one) => one === site).length;
     return count === 1 ? site : `${site} (${count})`;

@@ -1,3 +1,4 @@
+import { measureCoarseTimers } from '../../../measure/calibrate/coarse-timers.ts';
 import { Interrupted } from '../../../measure/child-processes.ts';
 import { Fault } from '../../../measure/faults.ts';
 import { defaultRate } from '../../../report/result/fault-study.ts';
@@ -31,7 +32,12 @@ export async function withRealRuns(trials: Trials, study: FaultStudy, choices: C
     ...cell,
     real: plans.flatMap((plan, i) => (plan.cell === cell && found[i]) || []),
   });
-  return { ...study, faults: study.faults.map((row) => ({ ...row, cells: row.cells.map(withReal) })) };
+  const coarseTimers = await measureCoarseTimers([2 * study.settings.delayMs]);
+  return {
+    ...study,
+    ...(coarseTimers && { coarseTimers }),
+    faults: study.faults.map((row) => ({ ...row, cells: row.cells.map(withReal) })),
+  };
 }
 
 function plansOf(
