@@ -22,7 +22,8 @@ x-member: &member
   read_only: true
   cap_drop: [ALL]
   healthcheck:
-    test: [CMD, node, -e, "fetch('http://127.0.0.1:2379/readyz').then(({ ok }) => process.exit(ok ? 0 : 1))"]
+    # The script has no spaces, because Podman 4.3 splits it at each one.
+    test: [CMD, node, -e, "fetch('http://127.0.0.1:2379/readyz').then(({ok})=>process.exit(ok?0:1))"]
     interval: 5s
     timeout: 5s
     start_period: 1m

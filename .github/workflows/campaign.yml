@@ -62,6 +62,12 @@ jobs:
       # For all of test:interop: PostgreSQL under Patroni, and package lists for ClickHouse.
       - run: sudo apt-get update && sudo apt-get install --yes postgresql libpq-dev
       - run: npm run build
-      - run: npm run test:nightly -- --part "$PART"
+      - if: matrix.part != 'platforms'
+        run: npm run test:nightly -- --part "$PART"
         env:
           PART: ${{ matrix.part }}
+      # The test of the image makes a base image and a network, for which it needs root.
+      - if: matrix.part == 'platforms'
+        run: |
+          sudo apt-get install --yes podman runc netavark aardvark-dns iptables debootstrap debian-archive-keyring
+          sudo env "PATH=$PATH" CI=true npm run test:nightly -- --part platforms

@@ -110,7 +110,12 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
     const started = Object.values(compose.services).map(async ({ hostname, environment, healthcheck }) => {
       const one = await enter({ ...onLoopback(environment, ports), HOSTNAME: hostname });
       await answers(one, '/readyz');
-      const words = healthcheck.test.slice(2).map((word) => word.replace(/http:\/\/[^/]+/u, one.url));
+      // Podman 4.3 joins the words of a health check, and splits them again at each space.
+      const words = healthcheck.test
+        .join(' ')
+        .split(' ')
+        .slice(2)
+        .map((word) => word.replace(/http:\/\/[^/]+/u, one.url));
       return run(process.execPath, ...words).status;
     });
     expect(await Promise.all(started)).toEqual([0, 0, 0]);
