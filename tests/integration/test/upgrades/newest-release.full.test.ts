@@ -1,5 +1,5 @@
-import { expect } from 'vitest';
-import { releases } from './releases.ts';
+import { lastWithoutFeatures, newestRelease } from './releases.ts';
 import { testUpgradeFrom } from './upgrade-from.ts';
 
-testUpgradeFrom(releases.at(-1) ?? expect.unreachable('.ci/install lists no release'));
+testUpgradeFrom(newestRelease, 'ci');
+testUpgradeFrom(lastWithoutFeatures, 'ci');

@@ -4,3 +4,8 @@ const script = readFileSync(new URL('../../../../.ci/install', import.meta.url),
 
 /** The commits of the releases, oldest first. */
 export const releases: readonly string[] = /^releases=\((.+)\)$/mu.exec(script)?.[1]?.split(' ') ?? [];
+
+export const newestRelease: string = releases.at(-1) ?? '';
+
+/** Preview 5 is the last release whose members announce no set of features, read no time entries, and mark no rules in their log. */
+export const lastWithoutFeatures = '72ecf09';

@@ -18,16 +18,29 @@ import { upgradeToCommandIds } from './embedded-members.ts';
 import { replayByItsRules } from './plain-rules.ts';
 import { repairUnderOlderLeader } from './repair-under-older-leader.ts';
 import { changeProtocolWithRelease } from './protocol-change-with-release.ts';
+import { lastWithoutFeatures, newestRelease } from './releases.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
-const cells = [kv, lock, health, table, embeddedNode].flatMap((subject) => protocols.map((protocol) => ({ subject, protocol })));
+const subjects = [kv, lock, health, table, embeddedNode];
+const cells = subjects.flatMap((subject) => protocols.map((protocol) => ({ subject, protocol })));
 /** The releases with all four services, but without an engine on disk. */
 const withoutRocksdb = new Set(['4ab447f']);
 const lastWithoutCommandIds = 'c9a6ab8';
 const firstWithRepairs = 'c9a6ab8';
 
-/** Defines the tests that mix this checkout with a release which has all four services. */
-export function testUpgradeFrom(release: string): void {
+/** Returns the release from which CI upgrades a cell. Each subject meets Preview 5 on one protocol, and the newest release on the others. */
+function releaseInCi({ subject, protocol }: Cell): string | undefined {
+  // The test on RocksDB has this pair already.
+  if (subject === table && protocol === 'zab') return undefined;
+  return protocol === protocols[subjects.indexOf(subject) % protocols.length] ? lastWithoutFeatures : newestRelease;
+}
+
+/**
+ * Defines the tests that mix this checkout with a release which has all four services. CI runs a test with one release, and the nightly
+ * tier runs it with all others.
+ */
+export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
+  const isInTier = (ciRelease: string | undefined): boolean => tier === (release === ciRelease ? 'ci' : 'nightly');
   describe.skipIf(lacksRelease(release))(`beside members of ${release}`, () => {
     let built: Awaited<ReturnType<typeof buildRelease>>;
     const inRelease = (path: string) => join(built.root, relative(root, path));
@@ -39,16 +52,22 @@ export function testUpgradeFrom(release: string): void {
       return built.remove;
     });
 
-    test.each(cells)('$subject.name keeps every write in an upgrade with a rollback, with $protocol', (cell) =>
-      upgradeWithRollback(cell, inRelease(cell.subject.launch.program)),
+    test.each(cells.filter((cell) => isInTier(releaseInCi(cell))))(
+      '$subject.name keeps every write in an upgrade with a rollback, with $protocol',
+      (cell) => upgradeWithRollback(cell, inRelease(cell.subject.launch.program)),
     );
 
-    test.skipIf(withoutRocksdb.has(release))('its tables on RocksDB keep every write in an upgrade with a rollback', async () => {
-      const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
-      await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
-    });
+    if (isInTier(newestRelease))
+      test.skipIf(withoutRocksdb.has(release))(
+        'its tables on RocksDB keep every write in an upgrade with a rollback',
+        async () => {
+          const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
+          await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
+        },
+      );
 
-    test('a plain state replays by the rules of that release, or offers them', () => replayByItsRules(built.root));
+    if (isInTier(lastWithoutFeatures))
+      test('a plain state replays by the rules of that release, or offers them', () => replayByItsRules(built.root));
 
     test.runIf(release === lastWithoutCommandIds)(
       'embedded members fence their tasks at once, and take command ids after the upgrade',
@@ -65,18 +84,20 @@ export function testUpgradeFrom(release: string): void {
     );
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
-    test('its table service moves to RocksDB node by node under traffic', () =>
-      moveToRocksdb('raft', inRelease(table.launch.program)));
+    if (isInTier(newestRelease))
+      test('its table service moves to RocksDB node by node under traffic', () =>
+        moveToRocksdb('raft', inRelease(table.launch.program)));
 
-    test('the tables that it has stored are salvaged', async () => {
-      const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
-      await first.serve({ program: inRelease(table.launch.program) });
-      await table.prepare?.(first);
-      for (let i = 0; i < 15; i++) await table.write(first, small(`key${i}`));
-      await first.end('SIGKILL');
-      const words = ['salvage', join(cluster.directory, 'saved'), `--data-dirs=${first.plan.directory}`];
-      expect(await runNode(table.launch.program, ...words).output()).toContain('records: 15 items.');
-    });
+    if (isInTier(newestRelease))
+      test('the tables that it has stored are salvaged', async () => {
+        const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
+        await first.serve({ program: inRelease(table.launch.program) });
+        await table.prepare?.(first);
+        for (let i = 0; i < 15; i++) await table.write(first, small(`key${i}`));
+        await first.end('SIGKILL');
+        const words = ['salvage', join(cluster.directory, 'saved'), `--data-dirs=${first.plan.directory}`];
+        expect(await runNode(table.launch.program, ...words).output()).toContain('records: 15 items.');
+      });
   });
 }
 
