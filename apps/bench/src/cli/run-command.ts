@@ -94,18 +94,7 @@ async function resultOf(
   const found = { cells: [], groups: [], failovers: [], checkPerf: [], warnings: [], notMeasured: [] };
   const none = { detectors: undefined, simulated: undefined };
   const run: BenchRun = { settings, directory, children, progress, wallMs: io.wallMs, ...found, ...none, incomplete: false };
-  if (calibrateMs !== undefined && isVolatile(machine.fileSystem))
-    run.warnings.push({
-      code: 'durability',
-      cell: undefined,
-      text: `${directory} is in memory (${machine.fileSystem}), so syncs cost nothing. Name a folder on a disk with --directory.`,
-    });
-  if (calibrateMs !== undefined && machine.virtual === true)
-    run.warnings.push({
-      code: 'machine',
-      cell: undefined,
-      text: 'this is a virtual machine: a sync may not reach a physical disk, and other guests may disturb the measurement',
-    });
+  if (calibrateMs !== undefined) warnOfMachine(run, machine);
   let calibration: BenchResult['calibration'];
   try {
     // The measurements announce their steps only after the calibration.
@@ -159,4 +148,19 @@ async function resultOf(
 
 function textOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
+}
+
+function warnOfMachine({ warnings, directory }: BenchRun, machine: BenchResult['machine']): void {
+  if (isVolatile(machine.fileSystem))
+    warnings.push({
+      code: 'durability',
+      cell: undefined,
+      text: `${directory} is in memory (${machine.fileSystem}), so syncs cost nothing. Name a folder on a disk with --directory.`,
+    });
+  if (machine.virtual === true)
+    warnings.push({
+      code: 'machine',
+      cell: undefined,
+      text: 'this is a virtual machine: a sync may not reach a physical disk, and other guests may disturb the measurement',
+    });
 }
