@@ -57,17 +57,17 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
       (cell) => upgradeWithRollback(cell, inRelease(cell.subject.launch.program)),
     );
 
-    if (isInTier(newestRelease))
-      test.skipIf(withoutRocksdb.has(release))(
-        'its tables on RocksDB keep every write in an upgrade with a rollback',
-        async () => {
-          const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
-          await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
-        },
-      );
+    test.runIf(isInTier(newestRelease) && !withoutRocksdb.has(release))(
+      'its tables on RocksDB keep every write in an upgrade with a rollback',
+      async () => {
+        const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
+        await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
+      },
+    );
 
-    if (isInTier(lastWithoutFeatures))
-      test('a plain state replays by the rules of that release, or offers them', () => replayByItsRules(built.root));
+    test.runIf(isInTier(lastWithoutFeatures))('a plain state replays by the rules of that release, or offers them', () =>
+      replayByItsRules(built.root),
+    );
 
     test.runIf(release === lastWithoutCommandIds)(
       'embedded members fence their tasks at once, and take command ids after the upgrade',
@@ -84,20 +84,19 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
     );
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
-    if (isInTier(newestRelease))
-      test('its table service moves to RocksDB node by node under traffic', () =>
-        moveToRocksdb('raft', inRelease(table.launch.program)));
+    test.runIf(isInTier(newestRelease))('its table service moves to RocksDB node by node under traffic', () =>
+      moveToRocksdb('raft', inRelease(table.launch.program)),
+    );
 
-    if (isInTier(newestRelease))
-      test('the tables that it has stored are salvaged', async () => {
-        const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
-        await first.serve({ program: inRelease(table.launch.program) });
-        await table.prepare?.(first);
-        for (let i = 0; i < 15; i++) await table.write(first, small(`key${i}`));
-        await first.end('SIGKILL');
-        const words = ['salvage', join(cluster.directory, 'saved'), `--data-dirs=${first.plan.directory}`];
-        expect(await runNode(table.launch.program, ...words).output()).toContain('records: 15 items.');
-      });
+    test.runIf(isInTier(newestRelease))('the tables that it has stored are salvaged', async () => {
+      const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
+      await first.serve({ program: inRelease(table.launch.program) });
+      await table.prepare?.(first);
+      for (let i = 0; i < 15; i++) await table.write(first, small(`key${i}`));
+      await first.end('SIGKILL');
+      const words = ['salvage', join(cluster.directory, 'saved'), `--data-dirs=${first.plan.directory}`];
+      expect(await runNode(table.launch.program, ...words).output()).toContain('records: 15 items.');
+    });
   });
 }
 
