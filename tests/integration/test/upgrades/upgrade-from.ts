@@ -29,9 +29,7 @@ const lastWithoutCommandIds = 'c9a6ab8';
 const firstWithRepairs = 'c9a6ab8';
 
 /** Returns the release from which CI upgrades a cell. Each subject meets Preview 5 on one protocol, and the newest release on the others. */
-function releaseInCi({ subject, protocol }: Cell): string | undefined {
-  // The test on RocksDB has this pair already.
-  if (subject === table && protocol === 'zab') return undefined;
+function releaseInCi({ subject, protocol }: Cell): string {
   return protocol === protocols[subjects.indexOf(subject) % protocols.length] ? lastWithoutFeatures : newestRelease;
 }
 
@@ -40,7 +38,7 @@ function releaseInCi({ subject, protocol }: Cell): string | undefined {
  * tier runs it with all others.
  */
 export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
-  const isInTier = (ciRelease: string | undefined): boolean => tier === (release === ciRelease ? 'ci' : 'nightly');
+  const isInTier = (ciRelease: string): boolean => tier === (release === ciRelease ? 'ci' : 'nightly');
   describe.skipIf(lacksRelease(release))(`beside members of ${release}`, () => {
     let built: Awaited<ReturnType<typeof buildRelease>>;
     const inRelease = (path: string) => join(built.root, relative(root, path));
