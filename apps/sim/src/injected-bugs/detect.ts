@@ -1,5 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { Violation } from '@quorate/simulator';
+import { withoutWindows } from '@quorate/simulator/internal';
 import { nodeCrc32 } from '../node-crc32.ts';
 import type { ProtocolUnderTest } from '../protocols.ts';
 import { planOf, runSeed } from '../run-seed.ts';
@@ -23,7 +24,8 @@ export function detectInjectedBug(protocol: ProtocolUnderTest, bug: InjectedBug)
   let runs = 0;
   for (const seed of bug.seeds) {
     runs += 1;
-    const plan = bug.change(planOf(protocol, seed, bug.seconds, service));
+    // Held files would shift the timing for which the bug's seeds were chosen.
+    const plan = bug.change(withoutWindows(planOf(protocol, seed, bug.seconds, service)));
     const found = runSeed({ protocol, service, plan, plants: bug.plants(), crc32: nodeCrc32 }).violations[0];
     if (found !== undefined) return { plant: bug.name, text: bug.text, found, seed, runs };
   }
