@@ -1228,7 +1228,7 @@ importers:
         specifier: workspace:^
         version: link:../conformance
       '@quorate/simulator':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../simulator
       '@types/node':
         specifier: 'catalog:'

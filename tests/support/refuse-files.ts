@@ -22,7 +22,7 @@ export function refuse(name: Name, codeOf: (path: string, second: unknown) => st
     });
   };
   replace(fs, name, (error, values) => queueMicrotask(() => (values.at(-1) as Call)(error)));
-  replace(fs.promises, name, (error) => Promise.reject(error));
+  replace(fs.promises, name, (refusal) => Promise.reject(refusal));
   replace(fs, `${name}Sync`, (error) => {
     throw error;
   });

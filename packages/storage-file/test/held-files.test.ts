@@ -30,7 +30,7 @@ function machine(held = /^$/u, reserve = true) {
     return storage;
   };
   const stop = (storage: Storage) => expect(now(disk, (done) => storage.close(done))).toBeUndefined();
-  const leave = (path: string) => windows.close(now(disk, (done) => windows.open(path, 'create', done)) as number);
+  const leave = (path: string) => windows.close(now<number | Failure>(disk, (done) => windows.open(path, 'create', done)) as number);
   const append = ({ journal }: Storage, index: number): void => {
     journal.append({ entries: [sampleEntries(index, ['x'.repeat(2500)])], commit: index, compactBelow: index });
     journal.flush();
@@ -94,7 +94,7 @@ it('replaces a snapshot that is being read, and then reads the new file', () => 
   const meta = sampleMeta(1);
   const read = () => now(disk, (done) => snapshots.read(meta.id, 0, 1, done));
   for (const bytes of [Uint8Array.of(1), Uint8Array.of(2)]) {
-    const writer = now(disk, (done) => snapshots.writer(meta, false, done)) as SnapshotWriter;
+    const writer = now<SnapshotWriter | Failure>(disk, (done) => snapshots.writer(meta, false, done)) as SnapshotWriter;
     now(disk, (done) => writer.write(bytes, done));
     read();
     expect(now(disk, (done) => writer.finish(crc32(bytes, 0), done))).toMatchObject({ id: meta.id });

@@ -36,7 +36,7 @@ const rotAttempts = 64;
  *
  * @example
  * ```ts
- * import { portableCrc32 as crc32 } from '@quorate/interface';
+ * import { crc32 } from '@quorate/interface';
  *
  * const scheduler = new VirtualTime();
  * const medium = new SimMedium({ scheduler, chance: createRandomSource(1), member: 1, crc32 });

@@ -1,4 +1,4 @@
-import { portableCrc32 as crc32 } from '@quorate/interface';
+import { crc32 } from '@quorate/interface';
 import type { Disk, Host } from '@quorate/interface';
 import { expect, it } from 'vitest';
 import { createRandomSource, referencePlan, SimMedium, VirtualTime } from '../../src/index.ts';
