@@ -1,7 +1,6 @@
 import { constants } from 'node:os';
-import { onTerminationSignal } from '../service/process-events.ts';
+import { onTerminationSignal, terminationSignals } from '../service/process-events.ts';
 
-const signals = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const;
 const cleanUps = new Set<() => void>();
 
 /**
@@ -11,7 +10,7 @@ const cleanUps = new Set<() => void>();
 export function onInterruption(cleanUp: () => void): () => void {
   if (cleanUps.size === 0) {
     // First in line, because a listener that was added with `once` is no longer counted after it has run.
-    for (const signal of signals) process.prependListener(signal, endUnlessHandled);
+    for (const signal of terminationSignals) process.prependListener(signal, endUnlessHandled);
     process.on('exit', runCleanUps);
   }
   cleanUps.add(cleanUp);
@@ -63,6 +62,6 @@ function runCleanUps(): void {
 }
 
 function stopListening(): void {
-  for (const signal of signals) process.off(signal, endUnlessHandled);
+  for (const signal of terminationSignals) process.off(signal, endUnlessHandled);
   process.off('exit', runCleanUps);
 }

@@ -13,12 +13,15 @@ export interface ProcessOwner {
  */
 const duplicateWindowMs = 1000;
 
+/** The signals that ask a process to stop. Only Windows has SIGBREAK, which is Ctrl-Break. */
+export const terminationSignals: readonly NodeJS.Signals[] = ['SIGTERM', 'SIGINT', 'SIGBREAK', 'SIGHUP'];
+
 /**
- * Calls `stop` on SIGTERM, SIGINT and SIGHUP, unless SIGHUP was ignored at startup (`nohup`). Repeats of the first signal within
- * a second are ignored. Returns a function that removes the handlers.
+ * Calls `stop` on SIGTERM, SIGINT, SIGBREAK and SIGHUP, unless SIGHUP was ignored at startup (`nohup`). Repeats of the first
+ * signal within a second are ignored. Returns a function that removes the handlers.
  */
 export function onTerminationSignal(stop: (signal: NodeJS.Signals) => void): () => void {
-  const signals = keepHangupIgnored() ? (['SIGTERM', 'SIGINT'] as const) : (['SIGTERM', 'SIGINT', 'SIGHUP'] as const);
+  const signals = terminationSignals.filter((signal) => signal !== 'SIGHUP' || !keepHangupIgnored());
   let first: { readonly signal: NodeJS.Signals; readonly atMs: number } | undefined;
   const onSignal = (signal: NodeJS.Signals): void => {
     // Duplicates are common: Ctrl-C reaches all processes of a terminal and npm forwards it, and `timeout` signals both its
