@@ -67,8 +67,13 @@ async function peek(input: Chunks): Promise<{ readonly magic: string; readonly c
     head = Buffer.concat([head, next.value]);
   }
   async function* chunks(): Chunks {
-    yield head;
-    yield* { [Symbol.asyncIterator]: () => iterator };
+    try {
+      yield head;
+      yield* { [Symbol.asyncIterator]: () => iterator };
+    } finally {
+      // A reader that stops within the first chunk would otherwise leave the file open.
+      await iterator.return?.();
+    }
   }
   return { magic: head.toString('hex', 0, 2), chunks: chunks() };
 }

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -53,7 +54,8 @@ export async function startTransfers() {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-transfer-'));
   onTestFinished(() => {
     server.close().closeAllConnections();
-    rmSync(directory, { recursive: true });
+    // A stream closes its file in the background, and Windows may not remove the folder before that.
+    return rm(directory, { recursive: true, maxRetries: 10 });
   });
   await call('CreateTable', { TableName: 'things', ...plainTable });
   return {
