@@ -60,6 +60,8 @@ export const software = {
   node24: () => own('QUORATE_TEST_NODE24') ?? node('24.16.0'),
   // The binding of RocksDB declares ^22.18.0 || >=24.
   nodeForRocksdb: () => (Number.parseInt(process.versions.node, 10) >= 24 ? process.execPath : software.node24()),
+  nodeForWindows: () => own('QUORATE_TEST_NODE_EXE') ?? nodeForWindows('22.22.2'),
+  addonsForWindows,
   bun: () => own('QUORATE_TEST_BUN') ?? npmProgram('bun', '1.5.0'),
   deno: () => own('QUORATE_TEST_DENO') ?? npmProgram('deno', '2.9.6'),
 };
@@ -221,6 +223,26 @@ async function node(version) {
     advice: `install micromamba, or set QUORATE_TEST_NODE${major} to a Node ${major} of your own.`,
   });
   return join(directory, 'env', 'bin', 'node');
+}
+
+async function nodeForWindows(version) {
+  const wanted = ['--platform=win-64', '--override-channels', '--channel=conda-forge', `nodejs=${version}`];
+  const directory = await install('node-for-windows', {
+    steps: (to) => [['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), ...wanted]],
+    advice: 'install micromamba, or set QUORATE_TEST_NODE_EXE to a node.exe of your own.',
+  });
+  return join(directory, 'env', 'node.exe');
+}
+
+/** A folder with the Windows builds of the addons that the packages and their quick tests load, at the versions of the lockfile. */
+function addonsForWindows() {
+  const addon = /@(?:harperfast|node-rs|oxc-parser|rolldown)\/[\w-]+-win32-x64[\w-]*@[\d.]+/gu;
+  const wanted = new Set(readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8').match(addon));
+  return install('addons-for-windows', {
+    // Without --force, npm refuses a package for another platform.
+    steps: (to) => [['npm', 'install', '--force', '--ignore-scripts', '--no-audit', '--no-fund', '--prefix', to, ...wanted]],
+    advice: 'check that npm reaches its registry.',
+  });
 }
 
 /** A program that its makers publish on npm, with one optional package for each platform. */

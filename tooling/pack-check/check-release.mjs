@@ -12,6 +12,7 @@ import { stageRelease } from './stage.mjs';
 import { packAll, packBundle, tarballOf } from './tarballs.mjs';
 import { tryTwoReleases } from './two-releases.mjs';
 import { tryWalkthroughs } from './walkthroughs.mjs';
+import { tryWindowsStory } from './windows-story.mjs';
 
 /**
  * Runs all checks before a release, for the public packages of a tree. `directory` is an empty folder outside the tree.
@@ -83,6 +84,7 @@ async function tryWithNpm(within) {
     ...(await tryPackageManagers(within('member'))),
     ...(await tryJest(within('member'))),
     ...(await tryWalkthroughs(within('member'))),
+    ...(await tryWindowsStory(within('member'))),
   ];
   const others = async () => [...(await tryTwoReleases(within('registry'))), ...(await tryBundles(within('consumers')))];
   return (await Promise.all([installWithNpm(), others()])).flat();

@@ -47,7 +47,8 @@ export const nightlyParts = [
   files('site', 'tests/browser/'),
   files('examples', 'tests/integration/test/manual/'),
   files('upgrades', 'tests/integration/test/upgrades/'),
-  files('platforms', 'tests/integration/test/platforms/'),
+  // Each of these files keeps the cores busy, and some have timeouts of real clusters.
+  files('platforms', 'tests/integration/test/platforms/', '--no-file-parallelism'),
   ...['kv', 'lock', 'health', 'table'].map(clients),
   { name: 'engine', script: 'setup/test.mjs', args: ['--mode=engine'], env: { QUORATE_TEST_PROTOCOLS: 'all' } },
   { name: 'engine', script: 'interop/test-interop.mjs', args: ['--engine=rocksdb', '--without-quick'] },
