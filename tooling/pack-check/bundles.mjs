@@ -48,6 +48,7 @@ export async function tryBundles({ stage, directory }) {
       symlinkSync(
         realpathSync(join(stage, 'packages/transport-zeromq/node_modules/zeromq')),
         join(cwd, 'node_modules', 'zeromq'),
+        'junction',
       );
     const all = ['--bundle', '--platform=node', ...flags];
     const built = await node(

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publint } from 'publint';
@@ -8,6 +7,7 @@ import { byName, compareFiles, expectedFiles } from './expected-files.mjs';
 import { brokenLinks } from './packed-links.mjs';
 import { filesBelow, readManifest } from './public-packages.mjs';
 import { publishDirectory } from './published-form.mjs';
+import { readTarball } from './tar.mjs';
 
 /** What Vite makes of the playground's page. */
 const siteFiles = ['index.html', 'page.css', 'page.js', 'third-party.txt', 'worker.js'].map((name) => `dist/site/${name}`);
@@ -29,14 +29,14 @@ export function linkProblems(tarball, packed = filesInside(tarball)) {
   return packed
     .filter((file) => /^[^/]+\.md$/.test(file))
     .flatMap((file) => {
-      const text = execFileSync('tar', ['-xzOf', tarball, `package/${file}`], { encoding: 'utf8' });
+      const text = readTarball(tarball, ['-xO', `package/${file}`]);
       return brokenLinks(text, packed).map((target) => `${file} links to ${target}, which is not packed`);
     });
 }
 
 /** The files that npm would unpack. All names in a tarball start with `package/`. */
 function filesInside(tarball) {
-  const list = execFileSync('tar', ['-tzf', tarball], { encoding: 'utf8' }).trim().split('\n');
+  const list = readTarball(tarball, ['-t']).trim().split(/\r?\n/u);
   return list.map((file) => file.replace('package/', '')).toSorted(byName);
 }
 

@@ -1,8 +1,9 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { removeWhenFree } from '../setup/held-files.mjs';
 import { readManifest, writeJson } from './public-packages.mjs';
+import { writeTarball } from './tar.mjs';
 import { tarballOf, unpack } from './tarballs.mjs';
 
 /**
@@ -32,8 +33,8 @@ export function repack(source, target, changeManifest) {
     const manifest = readManifest(folder);
     changeManifest(manifest);
     writeJson(join(folder, 'package.json'), manifest);
-    execFileSync('tar', ['-czf', target, '-C', scratch, 'package']);
+    writeTarball(target, scratch);
   } finally {
-    rmSync(scratch, { recursive: true, force: true });
+    removeWhenFree(scratch);
   }
 }

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
+import { copyLink } from '../setup/copy-link.mjs';
 import { runChild } from './child.mjs';
 import { publicPackages, workspacePackages } from './public-packages.mjs';
 
@@ -37,10 +38,7 @@ export async function stageRelease(root, stage) {
   for (const folder of folders) {
     for (const name of readdirSync(join(root, folder)))
       if (!leftOut.has(name)) cpSync(join(root, folder, name), join(stage, folder, name), { recursive: true });
-    const modules = join(root, folder, 'node_modules');
-    // The links between packages are relative, so that they lead to the copies.
-    if (existsSync(modules))
-      cpSync(modules, join(stage, folder, 'node_modules'), { recursive: true, verbatimSymlinks: true, filter: isNoProgram });
+    if (existsSync(join(root, folder, 'node_modules'))) copyDependencies(root, stage, join(folder, 'node_modules'));
   }
   return buildStage(stage, folders);
 }
@@ -58,6 +56,11 @@ export async function buildStage(stage, folders) {
   return undefined;
 }
 
-function isNoProgram(path) {
-  return !/[\\/]\.(bin|vite|vitest)$/.test(path);
+/** Copies the links of a `node_modules` folder and of its scopes, so that those between packages lead to the copies. */
+function copyDependencies(root, stage, folder) {
+  mkdirSync(join(stage, folder));
+  for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
+    if (entry.isSymbolicLink()) copyLink(root, stage, join(folder, entry.name));
+    else if (entry.name.startsWith('@')) copyDependencies(root, stage, join(folder, entry.name));
+  }
 }

@@ -1,10 +1,10 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { assemble } from '../setup/one-package.mjs';
 import { runChild } from './child.mjs';
 import { publicPackages } from './public-packages.mjs';
 import { writePublishedBundle, writePublishedPackage } from './published-form.mjs';
+import { readTarball } from './tar.mjs';
 
 const limitMs = 180_000;
 
@@ -34,7 +34,7 @@ async function pack(stage, tarballs, selection) {
 /** Unpacks a tarball below a directory, and returns the package's folder. */
 export function unpack(tarball, directory) {
   mkdirSync(directory, { recursive: true });
-  execFileSync('tar', ['-xzf', tarball, '-C', directory], { stdio: 'pipe' });
+  readTarball(tarball, ['-x'], directory);
   return join(directory, 'package');
 }
 

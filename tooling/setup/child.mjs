@@ -59,9 +59,7 @@ export function run(command, args, { cwd, env = process.env, capture = false, on
 /** Sends a signal to a child and its process group. Returns false if no process is left. */
 function signalGroup(child, signal) {
   try {
-    if (windows) child.kill(signal);
-    else process.kill(-child.pid, signal);
-    return !windows || child.exitCode === null;
+    return windows ? child.kill(signal) : process.kill(-child.pid, signal);
   } catch {
     return false;
   }
@@ -74,6 +72,7 @@ function listenOnce() {
     ['SIGINT', 2],
     ['SIGTERM', 15],
     ['SIGHUP', 1],
+    ['SIGBREAK', 21],
   ]) {
     process.on(signal, () => stopAll(128 + number));
   }
@@ -86,7 +85,8 @@ function listenOnce() {
 function stopAll(exitCode) {
   if (stopping) return;
   stopping = true;
-  const groups = [...running].filter((child) => signalGroup(child, 'SIGTERM'));
+  // On Windows the console has sent the event to the children too, and SIGTERM would end them before they have cleaned up.
+  const groups = [...running].filter((child) => windows || signalGroup(child, 'SIGTERM'));
   const deadline = Date.now() + graceMs;
   const watch = () => {
     const left = groups.filter((child) => signalGroup(child, 0));

@@ -1,8 +1,9 @@
-import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import process from 'node:process';
 import { run } from './child.mjs';
+import { removeWhenFree, renameWhenFree } from './held-files.mjs';
 import { Problem } from './problem.mjs';
 import { cacheFolder } from './repository.mjs';
 
@@ -91,10 +92,10 @@ async function fetchPnpm(version, folder, say) {
       process.stderr.write(npm.output);
       throw new Problem(`npm could not fetch pnpm ${version}.`, explainFetch(npm.output));
     }
-    rmSync(folder, { recursive: true, force: true });
-    renameSync(partial, folder);
+    removeWhenFree(folder);
+    await renameWhenFree(partial, folder);
   } finally {
-    rmSync(partial, { recursive: true, force: true });
+    removeWhenFree(partial);
   }
 }
 

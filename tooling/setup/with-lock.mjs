@@ -1,8 +1,9 @@
-import { linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { linkSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { threadId } from 'node:worker_threads';
+import { isHeld, removeWhenFree } from './held-files.mjs';
 
 /**
  * Runs `work` while no other process holds the lock file `path`. The lock of a process that has died is taken over.
@@ -18,23 +19,24 @@ export async function withLock(path, work) {
   try {
     return await work();
   } finally {
-    rmSync(path, { force: true });
+    removeWhenFree(path);
   }
 }
 
 function tryLock(path) {
   // The file is linked into place, so that nobody sees it without its process id.
-  const own = `${path}.${process.pid}.${threadId}`;
+  const own = `${path}.${randomUUID()}`;
   writeFileSync(own, String(process.pid));
   try {
     linkSync(own, path);
     return true;
   } catch (error) {
-    if (error.code !== 'EEXIST') throw error;
-    if (hasDeadHolder(path)) rmSync(path, { force: true });
+    // On Windows, the name of a removed lock stays taken while another process reads the file.
+    if (error.code !== 'EEXIST' && !isHeld(error)) throw error;
+    if (hasDeadHolder(path)) removeWhenFree(path);
     return false;
   } finally {
-    rmSync(own);
+    removeWhenFree(own);
   }
 }
 

@@ -63,7 +63,7 @@ async function pack(): Promise<void> {
     const text = JSON.stringify(readManifest(inTree('packages', name)));
     const packed = text.replace('workspace:*', readManifest(inTree('packages', 'low')).version);
     write({ 'package/package.json': packed, 'package/index.js': sources[`packages/${name}/index.js`] }, directory);
-    await outputOf(run('tar', ['-czf', tarballOf(directory, JSON.parse(packed)), 'package'], directory));
+    await outputOf(run('tar', ['-czf', tarballOf('.', JSON.parse(packed)), 'package'], directory));
   }
 }
 

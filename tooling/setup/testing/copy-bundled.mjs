@@ -16,6 +16,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
+import { copyLink } from '../copy-link.mjs';
 import { cacheFolder, root, workspaceFolders } from '../repository.mjs';
 import { withLock } from '../with-lock.mjs';
 import { bundleLibraries } from './bundle-libraries.mjs';
@@ -55,11 +56,10 @@ async function createCopy() {
   rmSync(copy, { recursive: true, force: true });
   for (const { path, target } of entries) {
     mkdirSync(dirname(join(copy, path)), { recursive: true });
-    // The links of pnpm are relative, so those between our packages stay within the copy.
     if (target === undefined) copyFileSync(join(root, path), join(copy, path));
-    else symlinkSync(target, join(copy, path));
+    else copyLink(root, copy, path);
   }
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
   await bundleLibraries(libraries.map((folder) => join(copy, folder)));
   writeFileSync(join(copy, 'complete'), '');
 }

@@ -33,7 +33,7 @@ test('the packed plug-in keeps a counter for a program in another project', asyn
   const installed = join(project, 'node_modules/quorate-storage-sqlite');
   for (const folder of [installed, join(project, 'node_modules/@quorate')]) mkdirSync(folder, { recursive: true });
   const tarball = run(project, 'npm', 'pack', '--silent', example).trim();
-  run(project, 'tar', '--extract', '--file', tarball, '--strip-components=1', '--directory', installed);
+  run(project, 'tar', '--extract', '--file', tarball, '--strip-components=1', '--directory=node_modules/quorate-storage-sqlite');
   for (const name of ['@quorate/interface', '@quorate/server', 'better-sqlite3'])
     symlinkSync(join(example, '../node_modules', name), join(project, 'node_modules', name));
   copyFileSync(join(example, 'counter.mjs'), join(project, 'counter.mjs'));
