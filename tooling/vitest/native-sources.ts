@@ -1,6 +1,6 @@
-import { register } from 'node:module';
 import process from 'node:process';
 import { delayOptimizer } from './delay-optimizer.ts';
+import { registerHooks } from './register-hooks.mjs';
 
 // vitest turns each use of an import into a lookup and a call, which V8 cannot inline. So Node loads the sources, and vitest only
 // the tests. This file runs before every test file, but the hooks are registered once per worker.
@@ -9,5 +9,5 @@ if (worker.hasSourceHooks !== true) {
   worker.hasSourceHooks = true;
   delayOptimizer();
   process.setSourceMapsEnabled(true);
-  register('./source-hooks.mjs', import.meta.url);
+  await registerHooks(new URL('source-hooks.mjs', import.meta.url).href);
 }
