@@ -2,9 +2,10 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { lacks } from '../../../tests/support/posix.ts';
 import { isFailure } from '@quorate/interface';
-import type { ExpectedIdentity, Failure, Identity, Journal, Recovered, Storage } from '@quorate/interface';
+import type { Disk, ExpectedIdentity, Failure, Identity, Journal, Recovered, Storage } from '@quorate/interface';
 import { fileStorage, nodeDisk } from '../src/index.ts';
 import { sampleEntries as entries, sampleIdentity as expected } from '@quorate/conformance/storage';
 import { nodeHost as host } from './fixtures/node-host.ts';
@@ -17,9 +18,8 @@ beforeEach(() => {
   root = fs.mkdtempSync(path.join(os.tmpdir(), 'quorate-storage-'));
   directory = path.join(root, 'data');
 });
-afterEach(() => {
-  fs.rmSync(root, { recursive: true, force: true });
-});
+// A disk closes its files in the background, and Windows may not remove their folder before that.
+afterEach(() => fs.promises.rm(root, { recursive: true, force: true, maxRetries: 10 }));
 
 function storage(): Storage {
   return fileStorage({ directory, disk: nodeDisk(), host, segmentBytes: 1_048_576 });
@@ -74,7 +74,7 @@ describe('the identity of a data directory', () => {
 });
 
 describe('the data directory', () => {
-  it('is private, and missing parents are created', async () => {
+  it.skipIf(lacks.fileModes)('is private, and missing parents are created', async () => {
     directory = path.join(directory, 'deep', 'er');
     const subject = storage();
     await open(subject);
@@ -90,6 +90,10 @@ describe('the data directory', () => {
   it('is refused if it is a file', async () => {
     fs.writeFileSync(directory, '');
     expect(await open(storage())).toMatchObject({ code: 'E_DATA_DIR', exit: 78 });
+  });
+
+  it.skipIf(lacks.pathErrors)('is refused if it is below a file', async () => {
+    fs.writeFileSync(directory, '');
     directory = path.join(directory, 'below');
     expect(await open(storage())).toMatchObject({ code: 'E_DATA_DIR', exit: 78 });
   });
@@ -134,13 +138,34 @@ describe('the data directory', () => {
     expect(await open(storage())).toMatchObject({ failure: true, exit: expect.any(Number) as number });
   });
 
-  it('reports errors of the operating system', async () => {
+  it.skipIf(lacks.pathErrors)('reports errors of the operating system', async () => {
     directory = path.join(directory, 'x'.repeat(300));
     const refused = await open(storage());
     expect(refused).toMatchObject({ failure: true, code: 'E_DISK_IO', exit: 74 });
     expect(isFailure(refused) && refused.text).toContain('ENAMETOOLONG');
   });
 });
+
+/** Returns a function that frees the lock and closes the files of a disk without the knowledge of its storage, as a kill does. */
+function killable(disk: Disk): () => void {
+  const files: number[] = [];
+  let isKilled = false;
+  const openFile = disk.open.bind(disk);
+  disk.open = (name, mode, done) =>
+    openFile(name, mode, (file) => {
+      if (isFailure(file)) return done(file);
+      if (isKilled) return disk.close(file);
+      files.push(file);
+      done(file);
+    });
+  return () => {
+    isKilled = true;
+    for (const file of files) disk.close(file);
+    // The storage may be preparing its next segment.
+    for (const call of ['write', 'sync', 'rename'] as const) vi.spyOn(disk, call).mockReturnValue();
+    fs.rmSync(path.join(directory, 'lock'));
+  };
+}
 
 describe('a journal on the real disk', () => {
   it.each([
@@ -150,6 +175,7 @@ describe('a journal on the real disk', () => {
     let texts: unknown;
     for (let start = 1; start <= 4; start++) {
       const disk = nodeDisk(options);
+      const kill = killable(disk);
       const subject = fileStorage({ directory, disk, host, segmentBytes: 1_048_576 });
       await open(subject);
       const recovered = await opened(subject.journal);
@@ -167,7 +193,7 @@ describe('a journal on the real disk', () => {
       }
       expect(disk.syncMode).toBe(mode);
       if (start % 2 === 0) await close(subject);
-      else fs.rmSync(path.join(directory, 'lock'));
+      else kill();
     }
     expect(texts).toMatchObject({ tornBatches: 0 });
   });

@@ -59,7 +59,7 @@ test('each file of tests is run by exactly one client, and those of the table se
     encoding: 'utf8',
   })
     .filter((file) => file.endsWith('.interop.ts'))
-    .map((file) => `test/clients/${file}`);
+    .map((file) => `test/clients/${file.replaceAll('\\', '/')}`);
   const filters = clients
     .filter((client) => client.tests === undefined && client.engine === undefined)
     .flatMap((client) => testFiles(client));

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
+import { lacks } from '../../../tests/support/posix.ts';
 import { run } from '../child.mjs';
 
 const forever = 'setInterval(() => {}, 1000)';
@@ -24,7 +25,7 @@ test('returns the exit code and what was written', async () => {
   expect(result.output).toContain('err');
 });
 
-test.each([
+test.skipIf(lacks.signals).each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
 ] as const)('on %s ends what its children started, and does not go on', async (signal, code) => {

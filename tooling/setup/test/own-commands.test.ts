@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { lacks } from '../../../tests/support/posix.ts';
 import { isOwnCommand, linkCommands } from '../own-commands.mjs';
 
 const file = './dist/kv/bin/quorate-kv.mjs';
@@ -22,7 +23,8 @@ test('a command of npx starts what was built last', () => {
   for (const build of ['first', 'second']) {
     writeFileSync(join(tree, 'apps/kv/dist/main.js'), `console.log('${build}');\n`);
     expect(linkCommands(tree, { 'quorate-kv': file })).toBe(true);
-    expect(execFileSync(join(tree, file)).toString()).toBe(`${build}\n`);
+    const output = lacks.shebangs ? execFileSync(process.execPath, [join(tree, file)]) : execFileSync(join(tree, file));
+    expect(output.toString()).toBe(`${build}\n`);
   }
 });
 

@@ -3,6 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { lacks } from '../../../../tests/support/posix.ts';
 import { benchProgram } from '../../src/cli/bench-program.ts';
 
 // Each test provokes an error, follows its advice, and checks that the measurement then starts. A simulated Ctrl-C stops it
@@ -42,7 +43,7 @@ test.each([
   expect(await run('calibrate', ...flags(folder))).toMatchObject({ exit: interrupted });
 });
 
-test('E_PROGRAM: installing the named program resolves it', async () => {
+test.skipIf(lacks.shebangs)('E_PROGRAM: installing the named program resolves it', async () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv('PATH', folder);
   const { stderrText } = await run('versus', '--directory', folder);
@@ -65,7 +66,7 @@ test('E_FILE of overload: a missing folder is reported before measuring, a folde
   expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ rounds: [] });
 });
 
-test('the warning about an in-memory folder disappears for a folder on disk', async () => {
+test.skipIf(lacks.mountTable)('the warning about an in-memory folder disappears for a folder on disk', async () => {
   const inMemory = mkdtempSync(join(folder, 'in memory-'));
   const read = fs.readFileSync;
   const table = `disk / ext4 rw 0 0\nmemory ${inMemory.replaceAll(' ', '\\040')} tmpfs rw 0 0\n`;

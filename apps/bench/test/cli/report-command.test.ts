@@ -76,7 +76,8 @@ describe('quorate-bench report', () => {
 
   test('says which file cannot be read, and which cannot be written', async () => {
     const missing = await program(['report', '--measured', path('missing.json')]);
-    expect([missing.exit, missing.stderrText.slice(0, 20)]).toEqual([74, 'E_FILE: --measured /']);
+    expect(missing.exit).toBe(74);
+    expect(missing.stderrText).toContain(`E_FILE: --measured ${path('missing.json')}`);
     const { exit, out, stderrText } = await program(['report', '--measured', measured, '--html', path('no/folder.html')]);
     expect(exit).toBe(74);
     expect(stderrText).toMatch(/^E_FILE: the result could not be written \(--html .*ENOENT/);

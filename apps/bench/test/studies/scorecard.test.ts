@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { lacks } from '../../../../tests/support/posix.ts';
 import { benchProgram } from '../../src/cli/bench-program.ts';
 import { parseCommandLine } from '../../src/cli/command-line.ts';
 import type { Scorecard, Slice } from '../../src/report/result/scorecard.ts';
@@ -199,7 +200,7 @@ it('renders the report from its JSON', async () => {
   );
 });
 
-it('finds programs at the locations that its errors advise', () => {
+it.skipIf(lacks.shebangs)('finds programs at the locations that its errors advise', () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv('PATH', folder);
   const none = { etcd: '', etcdctl: '', zookeeper: '' };

@@ -58,7 +58,7 @@ describe('the table', () => {
         ({ problems }) => problems,
       );
     expect(problemsOf(refused)).toEqual(
-      [`--${name} `, variable, `${name} in ${folder}/etcd.yml line 1`].map((text) => expect.stringContaining(text)),
+      [`--${name} `, variable, `${name} in ${join(folder, 'etcd.yml')} line 1`].map((text) => expect.stringContaining(text)),
     );
     expect(problemsOf(harmless)).toEqual(['', '', '']);
   });

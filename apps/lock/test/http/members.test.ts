@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { lacks } from '../../../../tests/support/posix.ts';
 import { ask } from '../fixtures/checked-fetch.ts';
 import { eventually, metric, startLockCluster, type LockCluster } from '../fixtures/lock-cluster.ts';
 
@@ -60,7 +61,7 @@ describe('one member', () => {
     expect(woken).toEqual(sessions.slice(1));
   });
 
-  test('answers open long polls and exits with 0 on SIGTERM', async () => {
+  test.skipIf(lacks.signals)('answers open long polls and exits with 0 on SIGTERM', async () => {
     const closing = await startLockCluster(1);
     const [its = ''] = closing.urls;
     const session = Number((await ask(its, 'POST', '/v1/sessions', { ttlMs: 60_000 })).body['session']);

@@ -18,10 +18,13 @@ interface Beside {
 function resolve(cfg: string, { files = {}, argv = [], env = {} }: Beside = {}) {
   const file = testFolder();
   mkdirSync(file('data/log/version-2'), { recursive: true });
+  // In a properties file, a backslash starts an escape.
+  const escaped = file('data').replaceAll('\\', '\\\\');
   for (const [name, content] of Object.entries({ 'zoo.cfg': cfg, 'data/myid': '2\n', ...files }))
-    writeFileSync(file(name), typeof content === 'string' ? content.replaceAll('DATA', file('data')) : content);
+    writeFileSync(file(name), typeof content === 'string' ? content.replaceAll('DATA', escaped) : content);
   const { flags, problems, warnings } = firstStartFlags(lockService(), { argv: [file('zoo.cfg'), ...argv], env });
-  const short = (text: string) => text.replaceAll(file('data'), 'DATA').replaceAll(file('zoo.cfg'), 'zoo.cfg');
+  const short = (text: string) =>
+    text.replaceAll(file('data'), 'DATA').replaceAll('DATA\\', 'DATA/').replaceAll(file('zoo.cfg'), 'zoo.cfg');
   const refusal = short(problems.map(({ text }) => text).join('\n'));
   return { ...flags, dataDir: short(flags.dataDir), refusal, warnings: short(warnings.join('\n')) };
 }

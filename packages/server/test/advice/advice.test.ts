@@ -19,6 +19,7 @@ import { crc32 } from 'node:zlib';
 import { raft } from '@quorate/raft';
 import { zab } from '@quorate/zab';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { lacks } from '../../../../tests/support/posix.ts';
 import { openMember } from '../../src/index.ts';
 import { notifySystemd } from '../../src/service/notify-systemd.ts';
 import { freePorts } from '../fixtures/member.ts';
@@ -142,7 +143,7 @@ test.each<[string, (file: string) => void]>([
   expect(await count({ directory: spare })).toBe(21);
 });
 
-test('E_DISK_TYPE: a corrected path', async () => {
+test.skipIf(lacks.pathErrors)('E_DISK_TYPE: a corrected path', async () => {
   const { count, directory, spare } = await alone();
   mkdirSync(join(directory, 'identity'), { recursive: true });
   await expect(count()).rejects.toThrow(/^E_DISK_TYPE: .*Correct the path/u);
@@ -196,7 +197,7 @@ test('E_DISK_MISSING: the folder is put back, or the path corrected', async () =
   const { count, directory, spare } = await alone();
   await count();
   renameSync(directory, `${spare}.away`);
-  symlinkSync(spare, directory);
+  symlinkSync(spare, directory, 'junction');
   await expect(count()).rejects.toThrow(/^E_DISK_MISSING: .*Put it back, or correct the path/u);
   expect(await count({ directory: `${spare}.away` })).toBe(2);
   renameSync(`${spare}.away`, spare);
@@ -219,7 +220,7 @@ test('E_CLUSTER_STATE: a member of a new cluster starts as new, an existing one 
   expect([await count(), await count({ existing: true })]).toEqual([1, 2]);
 });
 
-test('E_NOTIFY: systemd-notify is installed, or the unit expects no notification', async () => {
+test.skipIf(lacks.shebangs)('E_NOTIFY: systemd-notify is installed, or the unit expects no notification', async () => {
   const { spare } = await alone();
   mkdirSync(spare);
   onTestFinished(() => void vi.unstubAllEnvs());

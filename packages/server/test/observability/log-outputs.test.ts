@@ -36,5 +36,5 @@ test('a file is appended to, and errors reach stderr too', () => {
 });
 
 test('a file that cannot be opened is named', () => {
-  expect(logTo([join(folder, 'none/member.log')])).toMatch(/--log-outputs .*none\/member.log/u);
+  expect(logTo([join(folder, 'none/member.log')])).toMatch(/--log-outputs .*none[\\/]member.log/u);
 });

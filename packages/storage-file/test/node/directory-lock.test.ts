@@ -74,22 +74,25 @@ describe('the lock of a directory', () => {
     expect(fs.readdirSync(directory)).toEqual([]);
   });
 
-  it('uses a named pipe on Windows', async () => {
-    const before = process.cwd();
-    const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
-    // On this system such a name is an ordinary file name.
-    process.chdir(directory);
-    try {
-      expect(await holds()).toBe(true);
-      expect(fs.readdirSync(directory).filter((name) => name.startsWith(String.raw`\\.\pipe\quorate-lock.`))).toHaveLength(1);
-      expect(await holds()).toBe(false);
-      release();
-      expect(fs.readdirSync(directory)).toEqual([]);
-    } finally {
-      process.chdir(before);
-      platform.mockRestore();
-    }
-  });
+  it.skipIf(process.platform === 'win32' /* a real pipe is no file, and the other tests use one */)(
+    'uses a named pipe on Windows',
+    async () => {
+      const before = process.cwd();
+      const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+      // On this system such a name is an ordinary file name.
+      process.chdir(directory);
+      try {
+        expect(await holds()).toBe(true);
+        expect(fs.readdirSync(directory).filter((name) => name.startsWith(String.raw`\\.\pipe\quorate-lock.`))).toHaveLength(1);
+        expect(await holds()).toBe(false);
+        release();
+        expect(fs.readdirSync(directory)).toEqual([]);
+      } finally {
+        process.chdir(before);
+        platform.mockRestore();
+      }
+    },
+  );
 
   it.each(['nobody', 'a dead process', 'a process that died while it took the place of another'])(
     'goes to one of many that start at once after %s',

@@ -14,9 +14,10 @@ let root = '';
 beforeEach(() => {
   root = fs.mkdtempSync(path.join(os.tmpdir(), 'quorate-disk-'));
 });
-afterEach(() => {
+afterEach(async () => {
   vi.restoreAllMocks();
-  fs.rmSync(root, { recursive: true, force: true });
+  // A disk closes its files in the background, and Windows may not remove their folder before that.
+  await fs.promises.rm(root, { recursive: true, force: true, maxRetries: 10 });
 });
 
 /** The data that was reported as durable. */
@@ -164,7 +165,9 @@ it('opens files from its reserve when the process has no free descriptors, and r
   expect(opened.pop()).toMatchObject({ code: 'E_DISK_FILES', exit: 74 });
   for (const file of opened) disk.close(file as number);
   await vi.waitFor(() => expect(free).toBe(0));
-  expect(await create('again')).toEqual(expect.any(Number));
+  const again = await create('again');
+  expect(again).toEqual(expect.any(Number));
+  disk.close(again as number);
   vi.restoreAllMocks();
   await ask((done) => disk.unlock(lock, done));
 });

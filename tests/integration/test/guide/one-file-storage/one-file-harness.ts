@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Manifest } from '@quorate/conformance';
 import type { StorageCapability, StorageHarness } from '@quorate/conformance/storage';
+import type { Storage } from '@quorate/interface';
 import { oneFileStorage } from './one-file-storage.ts';
 
 export const oneFileManifest: Manifest<StorageCapability> = { keepsPartials: true };
@@ -12,8 +13,13 @@ export async function openOneFileHarness(): Promise<StorageHarness> {
   const root = fs.mkdtempSync(path.join(os.tmpdir(), 'one-file-'));
   let restarts = 0;
   let directory = path.join(root, '0');
+  const storages: Storage[] = [];
   return {
-    storage: () => oneFileStorage(directory),
+    storage() {
+      const storage = oneFileStorage(directory);
+      storages.push(storage);
+      return storage;
+    },
     async crash() {
       const left = directory;
       directory = path.join(root, `${++restarts}`);
@@ -25,6 +31,10 @@ export async function openOneFileHarness(): Promise<StorageHarness> {
     async until(condition, what) {
       if (!condition()) throw new Error(`timed out waiting until ${what}`);
     },
-    close: async () => fs.rmSync(root, { recursive: true, force: true }),
+    async close() {
+      // Windows may not remove a folder with open files.
+      for (const storage of storages) await new Promise((resolve) => storage.close(resolve));
+      fs.rmSync(root, { recursive: true, force: true });
+    },
   };
 }

@@ -46,25 +46,22 @@ interface Places {
 class OneFileWriter implements SnapshotWriter {
   offset: number;
   readonly #places: Places;
-  readonly #file: number;
-  #isOver = false;
 
   constructor(places: Places, resume: boolean) {
     this.#places = places;
-    this.#file = fs.openSync(places.partial, resume ? 'a' : 'w');
-    this.offset = fs.fstatSync(this.#file).size;
+    fs.writeFileSync(places.partial, '', { flag: resume ? 'a' : 'w' });
+    this.offset = fs.statSync(places.partial).size;
   }
 
   write(chunk: Uint8Array, done: (failed?: Failure) => void): void {
-    fs.writeSync(this.#file, chunk);
+    fs.appendFileSync(this.#places.partial, chunk);
     this.offset += chunk.length;
     done();
   }
 
   finish(checksum: number, done: (result: SnapshotMeta | Failure) => void): void {
     const { partial, bytes, facts } = this.#places;
-    fs.fsyncSync(this.#file);
-    this.abort();
+    sync(partial, 'r+');
     const got = crc32(fs.readFileSync(partial), 0);
     if (got !== checksum) {
       fs.rmSync(partial);
@@ -80,14 +77,18 @@ class OneFileWriter implements SnapshotWriter {
   }
 
   abort(): void {
-    if (!this.#isOver) fs.closeSync(this.#file);
-    this.#isOver = true;
+    // No file is open between calls, and the partial one stays for a writer that resumes.
   }
 }
 
 /** The name of a new file is durable only after its directory is synced. */
 export function syncDirectory(directory: string): void {
-  const handle = fs.openSync(directory, 'r');
+  // Windows syncs only what is open for writing, and POSIX opens a directory only for reading.
+  sync(directory, process.platform === 'win32' ? 'r+' : 'r');
+}
+
+function sync(name: string, flags: string): void {
+  const handle = fs.openSync(name, flags);
   fs.fsyncSync(handle);
   fs.closeSync(handle);
 }

@@ -22,7 +22,8 @@ export class RecordFile {
       end += headBytes + length;
     }
     if (end < bytes.length) {
-      fs.ftruncateSync(this.#file, end);
+      // Windows cannot truncate through a descriptor that appends.
+      fs.truncateSync(path, end);
       fs.fsyncSync(this.#file);
     }
   }
