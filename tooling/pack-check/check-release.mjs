@@ -84,8 +84,11 @@ async function tryWithNpm(within) {
     ...(await tryPackageManagers(within('member'))),
     ...(await tryJest(within('member'))),
     ...(await tryWalkthroughs(within('member'))),
-    ...(await tryWindowsStory(within('member'))),
   ];
-  const others = async () => [...(await tryTwoReleases(within('registry'))), ...(await tryBundles(within('consumers')))];
+  const others = async () => [
+    ...(await tryTwoReleases(within('registry'))),
+    ...(await tryBundles(within('consumers'))),
+    ...(await tryWindowsStory(within('on Windows'))),
+  ];
   return (await Promise.all([installWithNpm(), others()])).flat();
 }

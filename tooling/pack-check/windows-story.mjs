@@ -5,33 +5,36 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { hasWine, openWine } from '../../tests/support/wine/open-wine.mjs';
 import { runChild } from './child.mjs';
-import { writeJson } from './public-packages.mjs';
+import { readManifest, writeJson } from './public-packages.mjs';
+import { tarballOf } from './tarballs.mjs';
 
 const title = 'the store survives a kill, and is restored from a backup, on Node for Windows under Wine';
-const program = 'node_modules/@quorate/kv/bin/quorate-kv.mjs';
+const program = 'node_modules/quorate/dist/kv/bin/quorate-kv.mjs';
 const limitMs = 180_000;
+const requestTimeoutMs = 10_000;
 
 /**
- * Installs the store for Windows, and runs a short story of three members under Wine. `directory` has the folder `packed`.
+ * Installs the package `quorate` for Windows, and runs a short story of three members under Wine. Its commands are bundled, whereas the
+ * hundreds of modules of the single packages take many seconds to load there.
  *
- * @param {{ stage: string, directory: string }} setup
+ * @param {{ stage: string, tarballs: string, directory: string }} setup
  * @returns {Promise<{ title: string, problem?: string | undefined, note: string }[]>}
  */
-export async function tryWindowsStory({ stage, directory }) {
+export async function tryWindowsStory({ stage, tarballs, directory }) {
   // .ci/run fails earlier without Wine. The jobs that only pack, or run on another system, have none.
   if (!hasWine()) return [{ title: 'skipped: the store on Node for Windows', note: 'Wine is not installed' }];
   const started = performance.now();
   const { freePorts } = await import(pathToFileURL(join(stage, 'apps/bench/dist/systems/processes/free-ports.js')).href);
-  const cwd = join(directory, 'on Windows');
-  const problem = (await install(cwd)) ?? (await runUnderWine(cwd, freePorts));
+  const problem =
+    (await install(tarballOf(tarballs, readManifest(stage)), directory)) ?? (await runUnderWine(directory, freePorts));
   return [{ title, problem, note: `${((performance.now() - started) / 1000).toFixed(1)} s` }];
 }
 
-async function install(cwd) {
+async function install(tarball, cwd) {
   mkdirSync(cwd);
   writeJson(join(cwd, 'package.json'), { private: true });
   const flags = ['--os=win32', '--cpu=x64', '--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
-  return (await runChild('npm', ['install', ...flags, '../packed/kv.tgz'], { cwd, limitMs })).problem;
+  return (await runChild('npm', ['install', ...flags, tarball], { cwd, limitMs })).problem;
 }
 
 /** Returns the problem, if there is one, with the output of all processes. */
@@ -102,7 +105,7 @@ async function keysOf(member) {
 
 async function request({ url }, path, body) {
   const post = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };
-  const response = await fetch(`${url}${path}`, { ...post, signal: AbortSignal.timeout(limitMs) });
+  const response = await fetch(`${url}${path}`, { ...post, signal: AbortSignal.timeout(requestTimeoutMs) });
   const text = await response.text();
   assert.ok(response.ok, text);
   return text;

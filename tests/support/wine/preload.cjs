@@ -8,5 +8,10 @@ Socket.prototype.setKeepAlive = function () {
 };
 
 // Wine shows pnpm's links as ordinary folders, in which a package does not find its dependencies. Only the native function resolves them.
-const { native } = fs.realpathSync;
-fs.realpathSync = Object.assign((path, options) => native(path, options), { native });
+// That one is slow under Wine, so it is asked once for each package, and not for each import.
+const { realpathSync } = fs;
+const packageFolder = /^.*\\node_modules\\(?:@[^\\]+\\)?[^\\]+/u;
+const targets = new Map();
+const targetOf = (link) => targets.get(link) ?? targets.set(link, realpathSync.native(link)).get(link);
+fs.realpathSync = (path, options) => realpathSync(path, options).replace(packageFolder, targetOf);
+fs.realpathSync.native = realpathSync.native;
