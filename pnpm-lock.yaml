@@ -1869,13 +1869,14 @@ importers:
         version: link:../vitest
 
   tooling/vitest:
+    dependencies:
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
-      rolldown:
-        specifier: 'catalog:'
-        version: 1.2.19
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))

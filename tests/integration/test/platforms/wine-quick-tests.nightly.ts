@@ -26,10 +26,9 @@ test.skipIf(skipsWine /* needs Wine */)(
     const wine = await useWine();
     const files = systemTests();
     const reportFile = join(wine.folder, 'report.json');
-    // One server process handles the system calls of all programs under Wine, so clusters that run at once make each other time out.
     const flags = [
       '--tagsFilter=!large',
-      '--maxConcurrency=1',
+      '--config=tests/support/wine/vitest.config.ts',
       '--reporter=dot',
       '--reporter=json',
       `--outputFile=${windowsPath(reportFile)}`,
