@@ -11,7 +11,7 @@ describe.each(protocolNames)('under %s', (protocol) => {
     '%s is clean in %i seeds, which reach every coverage point',
     async (workload, count) => {
       const seeds = Array.from({ length: count }, (_, i) => 1000 + i);
-      expect(await runLifecycleSeeds(protocol, workload, seeds)).toEqual(marksOf(protocol, workload));
+      expect(await runLifecycleSeeds(protocol, workload, seeds, 'nothing')).toEqual(marksOf(protocol, workload));
     },
     1_800_000,
   );
