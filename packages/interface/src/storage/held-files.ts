@@ -3,7 +3,7 @@
 
 /** The advice after the last attempt. The system's error does not tell a held file from a missing permission. */
 export const heldFileAdvice =
-  'Give this user permission to read and write it. If another program holds it, such as a virus scanner or a sync client, exclude the folder there.';
+  'If another program holds it, such as a virus scanner or a sync client, exclude the folder there. Otherwise, give this user permission to read and write it.';
 
 /** The pauses between the attempts of a call that meets a held file. They add up to five seconds. */
 export function heldFilePauseMs(failedAttempts: number): number | undefined {
@@ -24,6 +24,9 @@ export function mayBeHeld(error: unknown, platform: string): boolean {
 /** One attempt of a call. It passes its result, and true if the result is a failure that a held file may have caused. */
 type Attempt<Result> = (settle: (result: Result, isHeld?: boolean) => void) => void;
 
+/** Tells a waiting call that an earlier call has ended, and whether that call gave up on a held file. */
+type Resume = (isStillHeld: boolean) => void;
+
 /**
  * Repeats the calls of a disk that meet a held file. Calls for the same path keep their order: otherwise a repeated removal could
  * remove the next file of that name.
@@ -31,7 +34,7 @@ type Attempt<Result> = (settle: (result: Result, isHeld?: boolean) => void) => v
 export class HeldFileRetries {
   readonly #after: (delayMs: number, run: () => void) => void;
   /** For each path, the calls that wait for its latest unfinished call. */
-  readonly #waiting = new Map<string, (() => void)[]>();
+  readonly #waiting = new Map<string, Resume[]>();
 
   constructor(after: (delayMs: number, run: () => void) => void) {
     this.#after = after;
@@ -39,7 +42,7 @@ export class HeldFileRetries {
 
   run<Result>(paths: readonly string[], attempt: Attempt<Result>, done: (result: Result) => void): void {
     const earlier = paths.map((path) => this.#waiting.get(path)).filter((calls) => calls !== undefined);
-    const later: (() => void)[] = [];
+    const later: Resume[] = [];
     for (const path of paths) this.#waiting.set(path, later);
     let failedAttempts = 0;
     const settle = (result: Result, isHeld = false): void => {
@@ -47,11 +50,16 @@ export class HeldFileRetries {
       if (pauseMs !== undefined) return this.#after(pauseMs, () => attempt(settle));
       for (const path of paths) if (this.#waiting.get(path) === later) this.#waiting.delete(path);
       done(result);
-      for (const resume of later) resume();
+      for (const resume of later) resume(isHeld);
     };
     let unfinished = earlier.length;
     if (unfinished === 0) attempt(settle);
-    for (const calls of earlier) calls.push(() => --unfinished === 0 && attempt(settle));
+    const resume: Resume = (isStillHeld) => {
+      // The calls behind a file that stays held get one attempt each, or their queue could grow without a bound.
+      if (isStillHeld) failedAttempts = Number.POSITIVE_INFINITY;
+      if (--unfinished === 0) attempt(settle);
+    };
+    for (const calls of earlier) calls.push(resume);
   }
 
   /** Returns the paths with unfinished calls in the directory of a lock file. The lock must outlast those calls. */

@@ -23,11 +23,12 @@ function scene() {
   return { retries, call, advance, pauses, ended };
 }
 
-it('repeats a call soon at first, and gives up after five seconds', () => {
+it('repeats a call soon at first, and gives up after five seconds, together with the calls that wait for it', () => {
   const { call, advance, pauses, ended } = scene();
   call('rename', ['a'], Infinity);
+  for (const name of ['open', 'remove']) call(name, ['a'], Infinity);
   advance(1000);
-  expect(ended).toEqual(['rename held']);
+  expect(ended).toEqual(['rename held', 'open held', 'remove held']);
   expect(pauses.slice(0, 6)).toEqual([8, 16, 32, 64, 100, 100]);
   expect(pauses.reduce((sum, ms) => sum + ms)).toBe(5020);
 });

@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
+import { heldFileAdvice, mayBeHeld } from '@quorate/interface/internal';
 import type { Problem } from '../cli/problem.ts';
 import { writableFolderAdvice } from './writable-folder.ts';
 
@@ -39,6 +40,6 @@ export function throwProblems([first, ...others]: readonly Problem[]): void {
 /** Converts a system error, such as `ENOENT`, into `E_BACKUP_FILE`. Returns undefined for any other error. */
 export function fileError(error: unknown): CommandError | undefined {
   if (!(error instanceof Error) || !('syscall' in error)) return undefined;
-  const advice = `Check the path, its permissions and the free space.${writableFolderAdvice(error)}`;
-  return new CommandError('E_BACKUP_FILE', `${error.message}. ${advice}`, 74);
+  const advice = mayBeHeld(error, process.platform) ? heldFileAdvice : 'Check the path, its permissions and the free space.';
+  return new CommandError('E_BACKUP_FILE', `${error.message}. ${advice}${writableFolderAdvice(error)}`, 74);
 }

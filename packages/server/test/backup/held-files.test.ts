@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { refuse, scanner } from '../../../../tests/support/refuse-files.ts';
+import { fileError } from '../../src/offline/command-error.ts';
 import { withNewFile } from '../../src/offline/new-file.ts';
 import { spillFile } from '../../src/salvage/spill-file.ts';
 
@@ -58,4 +59,11 @@ it('salvages through a temporary file that is held, and leaves none', async () =
   expect(spill(Uint8Array.of(7))()).toEqual(Uint8Array.of(7));
   close();
   await expect.poll(() => readdirSync(folder)).toEqual([]);
+});
+
+it.each([
+  ['EBUSY', 'virus scanner'],
+  ['ENOSPC', 'free space'],
+])('advises on %s', (code, advice) => {
+  expect(fileError(Object.assign(new Error(code), { code, syscall: 'rename' }))?.message).toContain(advice);
 });

@@ -74,14 +74,23 @@ export class DirectoryLock {
     return this.#clear(displaced);
   }
 
-  release(): void {
-    this.lease?.close();
+  /** Removes the lock file, unless it names another holder. Returns false if another program holds the file. */
+  removeFile(): boolean {
     try {
       const line = readLockFile(this.#file);
       if (line !== undefined && decodeHolder(line).socketDir === this.#self.socketDir) fs.rmSync(this.#file, { force: true });
+      return true;
     } catch (error) {
-      // The next holder takes over a lock file whose socket is closed.
-      if (this.#socket === undefined || !mayBeHeld(error, process.platform)) throw error;
+      if (mayBeHeld(error, process.platform)) return false;
+      throw error;
+    }
+  }
+
+  /** A lock file that stays held is taken over by the next holder, as after a crash. */
+  release(): void {
+    this.lease?.close();
+    try {
+      this.removeFile();
     } finally {
       this.#socket?.close();
     }

@@ -314,7 +314,25 @@ class NodeDisk implements Disk {
   }
 
   unlock(name: string, done: Done): void {
-    this.#retries.run(this.#retries.guardedBy(name), (settle) => settle(this.#unlock(name)), done);
+    const lock = this.#locks.get(name);
+    const guarded = <Result>(call: () => Result): Result | Failure => {
+      try {
+        return call();
+      } catch (error) {
+        return diskFailure('unlock', name, error as NodeJS.ErrnoException);
+      }
+    };
+    const release = (): void => {
+      this.#locks.delete(name);
+      if (this.#locks.size === 0) for (const held of [this.#descriptors, this.#cpuWait]) held.end();
+      done(guarded(() => void lock?.release()));
+    };
+    // The socket stays open between the attempts, so that no other process takes the lock file over. `release` reports any other error.
+    this.#retries.run(
+      this.#retries.guardedBy(name),
+      (settle) => settle(undefined, guarded(() => lock?.removeFile()) === false),
+      release,
+    );
   }
 
   /** Changes a name. Each attempt checks the lease, because another process may take the directory while a file is held. */
@@ -332,18 +350,6 @@ class NodeDisk implements Disk {
       whileValid(lease, () => call(finish), settle);
     };
     this.#retries.run(paths, attempt, done);
-  }
-
-  #unlock(name: string): Failure | undefined {
-    const lock = this.#locks.get(name);
-    this.#locks.delete(name);
-    if (this.#locks.size === 0) for (const held of [this.#descriptors, this.#cpuWait]) held.end();
-    try {
-      lock?.release();
-      return undefined;
-    } catch (error) {
-      return diskFailure('unlock', name, error as NodeJS.ErrnoException);
-    }
   }
 
   async #lock(name: string): Promise<Failure | undefined> {

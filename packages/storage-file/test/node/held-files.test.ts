@@ -50,7 +50,7 @@ describe('beside a virus scanner', () => {
     expect(fs.readdirSync(root)).toEqual([]);
   });
 
-  it('takes the lock of a dead process, and a lock file that could not be removed', async () => {
+  it('takes the lock of a dead process, and removes the lock file again', async () => {
     const { root, lock, unlock } = scratch();
     fs.writeFileSync(`${root}/lock`, '0 - -\n');
     for (const name of ['link', 'rename', 'rm'] as const) refuse(name, scanner(root));
@@ -58,7 +58,23 @@ describe('beside a virus scanner', () => {
       expect(await lock()).toBeUndefined();
       expect(await lock(nodeDisk())).toMatchObject({ code: 'E_DATA_LOCKED' });
       expect(await unlock()).toBeUndefined();
+      expect(fs.readdirSync(root)).not.toContain('lock');
     }
+  });
+
+  it.each([
+    ['EBUSY', undefined],
+    ['EIO', expect.objectContaining({ code: 'E_DISK_IO' })],
+  ])('frees the directory although %s keeps the lock file', async (code, outcome) => {
+    const { root, lock, unlock } = scratch();
+    await lock();
+    refuse('rm', (target) => target === `${root}/lock` && code);
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    const unlocked = unlock();
+    vi.runAllTimers();
+    vi.useRealTimers();
+    expect(await unlocked).toEqual(outcome);
+    expect(await lock()).toBeUndefined();
   });
 
   it('does not replace a lock file that was renewed between two attempts', async () => {
