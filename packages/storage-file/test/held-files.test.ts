@@ -30,7 +30,8 @@ function machine(held = /^$/u, reserve = true) {
     return storage;
   };
   const stop = (storage: Storage) => expect(now(disk, (done) => storage.close(done))).toBeUndefined();
-  const leave = (path: string) => windows.close(now<number | Failure>(disk, (done) => windows.open(path, 'create', done)) as number);
+  const leave = (path: string) =>
+    windows.close(now<number | Failure>(disk, (done) => windows.open(path, 'create', done)) as number);
   const append = ({ journal }: Storage, index: number): void => {
     journal.append({ entries: [sampleEntries(index, ['x'.repeat(2500)])], commit: index, compactBelow: index });
     journal.flush();

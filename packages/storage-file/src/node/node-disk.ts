@@ -325,7 +325,8 @@ class NodeDisk implements Disk {
     const release = (): void => {
       this.#locks.delete(name);
       if (this.#locks.size === 0) for (const held of [this.#descriptors, this.#cpuWait]) held.end();
-      done(guarded(() => void lock?.release()));
+      const result = guarded(() => lock?.release());
+      done(isFailure(result) ? result : undefined);
     };
     // The socket stays open between the attempts, so that no other process takes the lock file over. `release` reports any other error.
     this.#retries.run(
