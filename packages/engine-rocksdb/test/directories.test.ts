@@ -1,7 +1,9 @@
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { afterEach, expect, it, vi } from 'vitest';
+import { join } from 'node:path';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { refuse } from '../../../tests/support/refuse-files.ts';
-import { retryWhileHeld, syncDirectory } from '../src/directories.ts';
+import { makeDurably, retryWhileHeld, syncDirectory } from '../src/directories.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -26,4 +28,11 @@ it('does without the sync of a directory only where Windows refuses it', () => {
   expect(() => syncDirectory(tmpdir())).not.toThrow();
   platform.mockReturnValue('linux');
   expect(() => syncDirectory(tmpdir())).toThrow('EPERM');
+});
+
+it('creates a directory with its parents', () => {
+  const root = mkdtempSync(join(tmpdir(), 'quorate-engine-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  makeDurably(join(root, 'engine/node'));
+  expect(readdirSync(join(root, 'engine'))).toEqual(['node']);
 });

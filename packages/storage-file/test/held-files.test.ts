@@ -4,6 +4,7 @@ import type { Failure, Identity, SnapshotWriter, Storage } from '@quorate/interf
 import { windowsDisk } from '@quorate/simulator/internal';
 import { describe, expect, it } from 'vitest';
 import { fileStorage } from '../src/index.ts';
+import { unfinishedNames } from '../src/journal/segment.ts';
 import { seeded, SimDisk } from './fixtures/sim-disk.ts';
 import { now } from './fixtures/sim-node.ts';
 import { openNow, simHost } from './fixtures/subject.ts';
@@ -79,6 +80,14 @@ describe('a file that stays held', () => {
     expect(openNow(disk, next.journal)).toMatchObject({ commit: 8 });
   });
 
+  it('fails the journal, if the next segment needs its name', () => {
+    const { disk, create, open, leave } = machine(/journal.*\.tmp/u);
+    const storage = create();
+    open(storage);
+    leave(`data/journal/${unfinishedNames.fill}`);
+    expect(openNow(disk, storage.journal)).toMatchObject({ code: 'E_DISK_ACCESS' });
+  });
+
   it('is named, if a start cannot do without it', () => {
     const { create, open, leave } = machine(/identity\.tmp/u);
     leave('data/identity.tmp');
@@ -114,4 +123,15 @@ it.each([
   disk.syncDirectory = (path, done) => done(void synced.push(path));
   now(disk, (done) => fileStorage({ directory, disk, host: simHost(disk) }).open(sampleIdentity, done));
   expect(synced[0]).toBe(parent);
+});
+
+it('keeps no piece of the reserve whose sync has failed', () => {
+  const { disk, reports, start, leave } = machine();
+  leave('data/reserve-1');
+  const storage = start();
+  disk.failSyncIn = 1;
+  storage.freeBytes?.();
+  disk.run();
+  expect(disk.paths().filter((path) => path.includes('reserve'))).toEqual(['data/reserve-1']);
+  expect(reports).toEqual([expect.stringContaining('the reserve for a full disk could not be written')]);
 });

@@ -7,6 +7,7 @@ import { refuse, scanner } from '../../../../tests/support/refuse-files.ts';
 import { nodeDisk } from '../../src/index.ts';
 import { removeTemporary } from '../../src/internal.ts';
 import { replaceLockFile } from '../../src/node/lock-file.ts';
+import { needsLease } from '../../src/node/lock-lease.ts';
 
 const ask = (call: (done: (result?: unknown) => void) => void): Promise<unknown> => new Promise(call);
 
@@ -109,6 +110,16 @@ describe('beside a virus scanner', () => {
     },
   );
 
+  it('gives up on a directory that stays held', async () => {
+    const { root, disk } = scratch();
+    refuse('open', (target) => target === root && 'EBUSY');
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    const results: unknown[] = [];
+    disk.syncDirectory(root, (failed) => void results.push(failed?.code));
+    await vi.advanceTimersByTimeAsync(6000).finally(() => vi.useRealTimers());
+    expect(results).toEqual(['E_DISK_ACCESS']);
+  });
+
   it('repeats no sync, and does not blame the disk', async () => {
     const { root, disk } = scratch();
     const refusal = vi.fn<() => string>(() => 'EBUSY');
@@ -143,4 +154,15 @@ it('only warns of a temporary file that cannot be removed', async () => {
   refuse('rm', () => 'EIO');
   await removeTemporary(file);
   expect(warn.mock.calls).toEqual([[expect.stringContaining(file), 'QuorateWarning']]);
+});
+
+it.each([
+  ['linux', 'ext4', 0xef53, false],
+  ['linux', 'NFS', 0x6969, true],
+  ['win32', 'NFS', 0x6969, false],
+] as const)('decides on a lease on %s with %s', (platform, _name, type, isNeeded) => {
+  const { root } = scratch();
+  vi.spyOn(process, 'platform', 'get').mockReturnValue(platform);
+  vi.spyOn(fs, 'statfsSync').mockReturnValue({ type } as never);
+  expect(needsLease(root, true)).toBe(isNeeded);
 });
