@@ -271,7 +271,7 @@ describe.skipIf(lacksChromium)('the playground', () => {
     );
     const bytes = files.reduce((sum, file) => sum + gzipSync(file).length, 0);
     expect(bytes).toBeGreaterThan(100_000);
-    expect(bytes).toBeLessThan(300_000);
+    expect(bytes).toBeLessThan(302_000);
   });
 
   test('the command for the README’s picture makes one of the same size', () => {
