@@ -1,5 +1,15 @@
 import { randomBytes } from 'node:crypto';
-import { accessSync, constants, existsSync, promises as files, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  openSync,
+  promises as files,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { directorySyncFlags, lacksDirectorySync } from '@quorate/interface/internal';
 import { removeTemporary, retryWhileHeld } from '@quorate/storage-file/internal';
@@ -34,13 +44,9 @@ export async function withNewFile<T>(
         // Created synchronously, or a worker thread could create the file just after a signal has removed it.
         writeFileSync(partial, '', { flag: 'wx', mode: 0o600 });
       });
-      const file = await retryWhileHeld(() => files.open(partial, 'r+'));
-      try {
-        await files.writeFile(file, chunks);
-        await file.sync();
-      } finally {
-        await file.close();
-      }
+      // Only the open may be repeated, because the write consumes the chunks and includes the sync.
+      await retryWhileHeld(() => closeSync(openSync(partial, 'r+')));
+      await files.writeFile(partial, chunks, { flag: 'r+', flush: true });
     }, partial);
     await retryWhileHeld(() => {
       refuseExisting(path);
