@@ -7,7 +7,7 @@ import type { SourceFile } from './source-file.ts';
 /** The root of the checkout. */
 export const root: string = dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
 
-/** All files that git tracks or would add; pictures have an empty text. Ignored and generated files are not checked. */
+/** All files that git tracks or would add; pictures have an empty text. Ignored files and the frozen fixtures are not checked. */
 export function repositoryFiles(): readonly SourceFile[] {
   const isText = (path: string): boolean => !/\.(png|svg|gif|ico|webp|woff2)$/.test(path);
   return repositoryPaths().map((path) => ({ path, text: isText(path) ? readFileSync(join(root, path), 'utf8') : '' }));
@@ -25,6 +25,6 @@ function repositoryPaths(): readonly string[] {
   });
   return list
     .split('\0')
-    .filter((path) => path !== '' && existsSync(join(root, path)))
+    .filter((path) => path !== '' && !path.startsWith('tests/compat/fixtures/') && existsSync(join(root, path)))
     .toSorted();
 }
