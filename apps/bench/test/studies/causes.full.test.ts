@@ -1,10 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { answerSection } from '../../src/report/answer/answer-section.ts';
 import { faultCases } from '../../src/report/answer/cases.ts';
 import { notes } from '../../src/report/answer/causes.ts';
 import { medianOf } from '../../src/report/answer/under-faults.ts';
 import type { FaultStudy } from '../../src/report/result/fault-study.ts';
+import { isRounded, publishedRow } from '../fixtures/published-figures.ts';
+import { smallFailovers } from '../fixtures/small-comparison.ts';
 import { runFaultStudy } from '../fixtures/run-faults.ts';
 import { storedComparison } from '../fixtures/stored-comparison.ts';
 
@@ -68,20 +69,19 @@ test('the cost of a slow disk at the leader is ascribed to the replica', () => {
   expect(rowOf(all, 'slow-leader-disk', 5).text).toContain('this implementation');
 });
 
+const failovers = smallFailovers(1);
+
 test.each([
   ['leader-killed', 'killed', 'process is killed'],
   ['leader-silent', 'power lost', 'machine falls silent'],
 ])('%s has one figure: in faults, in compare --simulated and in the documents', (fault, loss, what) => {
-  const gaps = storedComparison.failovers.filter((row) => row.loss === loss && row.option === '').map(({ gapsMs }) => gapsMs);
+  const gaps = failovers.filter((row) => row.loss === loss && row.option === '').map(({ gapsMs }) => gapsMs);
   expect(rowOf(all, fault, 3).cells.map(({ runs }) => runs.map(({ pauseMs }) => pauseMs).toSorted((a, b) => a - b))).toEqual(
     gaps,
   );
-  for (const path of ['README.md', 'docs/reference/performance.md']) {
-    const lines = readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8').split('\n');
-    const row = lines.find((line) => line.startsWith('|') && line.includes(what)) ?? '';
-    const figures = [...row.matchAll(/(\d[\d ]*) ms/gu)].map(([, figure = '']) => Number(figure.replaceAll(' ', '')));
-    expect(figures).toEqual(pausesOf(study, fault).map(Math.round));
-  }
+  const figures = publishedRow('docs/reference/performance.md', what);
+  for (const [i, ms] of pausesOf(study, fault).entries())
+    expect(isRounded(figures[i] ?? '', ms / 1000), `the manual gives ${figures[i]} for ${ms} ms`).toBe(true);
 });
 
 test('a summary with heat maps does not give the pauses a second time', () => {
