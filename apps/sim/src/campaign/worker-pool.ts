@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { Worker } from 'node:worker_threads';
 import { noMarks } from '../coverage.ts';
 import { processFailure } from './task.ts';
@@ -5,13 +6,16 @@ import type { Answer, Executor, SeedTask, Task } from './task.ts';
 import { noFaults } from './totals.ts';
 
 /**
- * A task times out after this much real time, plus an allowance per simulated second. That is far more than any terminating run
+ * A task times out after this much CPU time, plus an allowance per simulated second. That is far more than any terminating run
  * needs.
  */
 const baseTimeoutMs = 60_000;
 const timeoutPerSecondMs = 5000;
 /** A virtual second of a heavy workload can take over two real ones on an idle machine. */
 const heavyFactor = 10;
+const checkMs = 1000;
+/** Each check counts for at least this long, so that a thread that is blocked in the kernel times out too. */
+const minChargeMs = 20;
 
 /**
  * A pool of worker threads, each running one task at a time. A thread that throws, exits or hangs is replaced, and its task is
@@ -38,7 +42,7 @@ export class WorkerPool implements Executor {
       const seconds = task.kind === 'seed' ? task.seconds * (task.workload.endsWith('-heavy') ? heavyFactor : 1) : 60;
       const limitMs = baseTimeoutMs + timeoutPerSecondMs * seconds;
       const settle = (answer: Answer | undefined, isReusable: boolean): void => {
-        clearTimeout(timer);
+        clearInterval(timer);
         worker.off('message', answered).off('error', threw).off('exit', ended);
         this.busy.delete(worker);
         if (isReusable && !this.closed) this.idle.push(worker);
@@ -46,9 +50,8 @@ export class WorkerPool implements Executor {
         else void worker.terminate();
         resolve(answer);
       };
-      const timer = setTimeout(
-        () => settle(failed(task, `the run did not finish within ${limitMs / 1000} s of real time`), false),
-        limitMs,
+      const timer = this.watch(worker, limitMs, () =>
+        settle(failed(task, `the run did not finish within ${limitMs / 1000} s of CPU time`), false),
       );
       this.busy.set(worker, (answer) => settle(answer, false));
       const answered = (answer: Answer): void => settle(answer, true);
@@ -64,6 +67,27 @@ export class WorkerPool implements Executor {
     for (const settle of this.busy.values()) settle(undefined);
     await Promise.all(this.idle.splice(0).map((worker) => worker.terminate()));
   }
+
+  /**
+   * Calls `expire` once a thread has worked or idled for `limitMs`. Its waits for a core do not count, so that a busy machine fails no seed.
+   * Node 20 reports the CPU time only of the whole process, which the busy threads share equally.
+   */
+  private watch(worker: Worker, limitMs: number, expire: () => void): NodeJS.Timeout {
+    let leftMs = limitMs;
+    let before = timesOf(worker);
+    return setInterval(() => {
+      const now = timesOf(worker);
+      const usedMs = (now.cpuMs - before.cpuMs) / this.busy.size + now.idleMs - before.idleMs;
+      before = now;
+      leftMs -= Math.min(checkMs, Math.max(minChargeMs, usedMs));
+      if (leftMs <= 0) expire();
+    }, checkMs);
+  }
+}
+
+function timesOf(worker: Worker): { cpuMs: number; idleMs: number } {
+  const { user, system } = process.cpuUsage();
+  return { cpuMs: (user + system) / 1000, idleMs: worker.performance.eventLoopUtilization().idle };
 }
 
 function failed(task: Task, text: string): Answer {
