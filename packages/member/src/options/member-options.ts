@@ -273,6 +273,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     runsOnLeader: undefined,
     undefinedInOldEntries: undefined,
     compareStates: undefined,
+    usesTime: undefined,
   },
   rules: {
     name: { words: 'a name', accepts: (value) => typeof value === 'string' && value !== '' },
@@ -286,6 +287,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     runsOnLeader: { oneOf: [true, false] },
     undefinedInOldEntries: { oneOf: ['keep', 'delete'] },
     compareStates: { oneOf: [true, false] },
+    usesTime: { oneOf: [true, false] },
   },
   contradictions(state) {
     const problem = plainProblem(state.initial, 'state');

@@ -85,6 +85,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     },
     versionActivated: upgrade,
     compareStates: definition.compareStates ?? true,
+    usesTime: definition.usesTime,
     stateHashInSteps: () => plainHash(state),
     version: definition.version ?? 1,
     state: () => state,

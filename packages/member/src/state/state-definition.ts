@@ -38,6 +38,11 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
   /** If false, the members do not compare their states, so a difference goes unnoticed. Default: true. */
   readonly compareStates?: boolean;
   /**
+   * If false, an idle leader writes no entries to record the time. Idle periods then leave no gaps in `stamp.ordinal`, but a restart can
+   * lose the cluster time since the last entry. Default: true.
+   */
+  readonly usesTime?: boolean | undefined;
+  /**
    * The version of `apply`. Raise it with each change of what commands do. Default 1. `stamp.version` is the highest version that all
    * members have.
    */
