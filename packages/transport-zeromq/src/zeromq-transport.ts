@@ -1,8 +1,8 @@
 import { defaultLinkOptions, linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
 import { maxMessageBytes } from './message-filler.ts';
 import type { Network } from './network.ts';
-import { checkMainThread } from './sockets/check-thread.ts';
 import { CurveKeys, type CurveOptions } from './sockets/curve-keys.ts';
+import { warnInWorker } from './sockets/warn-in-worker.ts';
 import { zmqSockets } from './sockets/zmq-sockets.ts';
 import { ZeromqBinding } from './zeromq-binding.ts';
 
@@ -18,7 +18,7 @@ export interface ZeromqOptions extends LinkOptions {
   /** Encrypts all connections with CURVE, and refuses every peer whose key is not listed. Default: no CURVE. */
   readonly curve?: CurveOptions | undefined;
   /**
-   * Allows the transport in a worker thread. If that thread throws or is terminated before `close` has completed, the native addon aborts
+   * Turns off the warning in a worker thread. If that thread throws or is terminated before `close` has completed, the native addon aborts
    * the whole process. Default false.
    */
   readonly allowWorker?: boolean;
@@ -34,8 +34,7 @@ export type ZeromqTransport = LinkTransport;
  * Creates a ZeroMQ transport. A member passes its peer URL in `listen`; a native client omits `listen`. No port or connection is
  * opened before `start`, which is also where a port that cannot be opened is reported.
  *
- * Throws `E_USAGE` (outcome `not-applied`) if an option is out of range or this is a worker thread, and `E_CURVE`
- * if a file in `curve` cannot be used.
+ * Throws `E_USAGE` (outcome `not-applied`) if an option is out of range, and `E_CURVE` if a file in `curve` cannot be used.
  *
  * @example
  * ```ts
@@ -43,7 +42,7 @@ export type ZeromqTransport = LinkTransport;
  * ```
  */
 export function zeromqTransport(options: Partial<ZeromqOptions> = {}): ZeromqTransport {
-  if (options?.allowWorker !== true) checkMainThread();
+  if (options?.allowWorker !== true) warnInWorker();
   const curve = options?.curve ?? undefined;
   const keys = curve === undefined ? undefined : new CurveKeys(curve);
   return zeromqTransportOn(

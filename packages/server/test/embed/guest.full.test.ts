@@ -22,18 +22,20 @@ async function run(body: string, flagsFor = (_folder: string): string[] => []): 
   return stdout.trim().split('\n');
 }
 
-test('a member in a worker takes the limit of the old generation, and ZeroMQ only on request', async () => {
+test('a member in a worker takes the limit of the old generation, and ZeroMQ warns there once unless it is allowed', async () => {
   const lines = await run(`import { isMainThread, Worker } from 'node:worker_threads';
     if (isMainThread) new Worker('./program.mjs', { resourceLimits: { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 192 } });
     else {
       const member = await open();
       console.log(/^quorate_heap_limit_bytes (.*)/m.exec(member.metrics())[1]);
       await member.close();
-      await attempt({ transport: 'zeromq' });
+      process.on('warning', ({ name, message }) => console.log(name, message));
       const { zeromqTransport } = await import(${built('transport-zeromq')});
       await attempt({ transport: zeromqTransport({ listen: [options.members.n1], allowWorker: true }) });
+      await attempt({ transport: 'zeromq' });
+      await attempt({ transport: 'zeromq' });
     }`);
-  expect(lines).toEqual([String(64 * 2 ** 20), expect.stringMatching(/^E_USAGE: .*worker thread/u), 'ok']);
+  expect(lines).toEqual([String(64 * 2 ** 20), 'ok', expect.stringMatching(/^QuorateWarning .*allowWorker/u), 'ok', 'ok']);
 });
 
 test('forceCollections: false leaves the flags of V8 alone', async () => {
