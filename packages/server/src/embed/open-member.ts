@@ -29,15 +29,16 @@ export interface Member extends portable.Member {
   /**
    * Returns the metrics of this member and its process in the Prometheus text format (`text/plain; version=0.0.4`). With `process: false`, it
    * leaves out those that begin with `process_` or `nodejs_`, for a program that reports them itself.
+   * It accepts any other object too, so it can be the handler of a route.
    */
-  metrics(options?: { readonly process?: boolean }): string;
+  metrics(options?: object & { readonly process?: boolean }): string;
 }
 
 /** A running member with a plain-data state: the one of `@quorate/member`, with `backup`. */
 export interface StateMember<State, Command, Reply, Event extends object = object>
   extends portable.StateMember<State, Command, Reply, Event>, Pick<Member, 'backup'> {
   /** Returns the metrics of this member and its process, as {@link Member.metrics} describes. */
-  metrics(options?: { readonly process?: boolean }): string;
+  metrics(options?: object & { readonly process?: boolean }): string;
 }
 
 /** The type of the member of a state, as in `MemberOf<typeof counter>`. */

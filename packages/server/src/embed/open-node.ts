@@ -42,8 +42,9 @@ export interface GroupNode<
   /**
    * Returns the metrics of this node and its process in the Prometheus text format (`text/plain; version=0.0.4`). With `process: false`, it
    * leaves out those that begin with `process_` or `nodejs_`, for a program that reports them itself.
+   * It accepts any other object too, so it can be the handler of a route.
    */
-  metrics(options?: { readonly process?: boolean }): string;
+  metrics(options?: object & { readonly process?: boolean }): string;
   /**
    * Writes a backup of one group to a new file, or to a stream that it then ends, while the group keeps running. This node needs no
    * replica of it. The file appears only once it is complete and synced, and has the format of a member's backup, so `verifyBackup` and

@@ -2,7 +2,6 @@ import type { NodeHost } from '@quorate/host/node';
 import type { Host } from '@quorate/interface';
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricSample } from '@quorate/member/assembly';
-import { warnOfUnknown } from '@quorate/member/internal';
 import { processMemory } from '../service/process-memory.ts';
 
 /** Returns a collector of process metrics: memory, CPU time and, if the host measures it, event-loop lag. */
@@ -43,7 +42,8 @@ export function withProcessMetrics(
   const render = portable.metrics.bind(portable);
   let samples: ReturnType<typeof processSamples> | undefined;
   return (options) => {
-    const isWanted = warnOfUnknown('metrics', options, ['process'])?.process !== false;
+    // Unknown options get no warning, because as the handler of a route this function receives a request.
+    const isWanted = options?.process !== false;
     const chosen = [...(samples ??= processSamples(host))()].filter(({ name }) => isWanted || name.startsWith('quorate_'));
     const metrics = createMetrics();
     metrics.collect(() => chosen);

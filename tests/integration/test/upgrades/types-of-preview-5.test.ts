@@ -1,7 +1,8 @@
 // These programs compile against Preview 5. `npm run typecheck` checks them, and none is called.
 /* oxlint-disable typescript/no-deprecated -- Programs of that release use these names. */
+import type { IncomingMessage } from 'node:http';
 import type { CopyOf, StateView } from '@quorate/member';
-import type { LeaderTask, Member, openMember, StateGroup, StateMember } from '@quorate/server';
+import type { GroupNode, LeaderTask, Member, openMember, StateDefinition, StateGroup, StateMember } from '@quorate/server';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
 import { memorySharedStorage, memoryStorage } from '@quorate/storage-memory';
 import { expectTypeOf, test } from 'vitest';
@@ -69,4 +70,20 @@ test('parts have defaults and names, and membership calls take names', () => {
     member.reconfigure({ voters: ['n1', 2] }),
   ]).toBeFunction();
   expectTypeOf<'zab'>().toExtend<Parameters<typeof openMember>[0]['core']>();
+});
+
+test('metrics may be the handler of a route', () => {
+  type Metrics = (GroupNode | Member | Sizes)['metrics'];
+  expectTypeOf<Metrics>().toExtend<(request: { url: string }) => string>();
+  expectTypeOf<Metrics>().toExtend<(request: IncomingMessage, reply: unknown) => string>();
+});
+
+test("a definition may be spread into one of another state, after the upgrade's step", () => {
+  expectTypeOf(<S extends object, C, R>(inner: StateDefinition<S, C, R>): StateDefinition<{ inner: S }, C, R> => ({
+    ...inner,
+    queries: {},
+    initial: { inner: inner.initial },
+    upgrade: (state, version) => inner.upgrade?.(state.inner, version),
+    apply: (state, ...rest) => inner.apply(state.inner, ...rest),
+  })).toBeFunction();
 });
