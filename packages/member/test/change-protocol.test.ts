@@ -164,6 +164,19 @@ test('a member that has missed the seal does not repeat its command, which the s
   expect(await totalAt(follower)).toBe(2);
 });
 
+test('a member that has missed the seal gives the new core the configuration of the snapshot that it downloads', async () => {
+  const { cluster, leader, follower, change, totalAt } = await started();
+  cluster.crash(follower);
+  await change('zab', { without: [follower] });
+  await cluster.world.run(cluster.get(leader).addMember({ name: 'd', peerUrls: ['memory://d'], learner: true }));
+  await cluster.execute(leader, { add: 1 });
+  for (const member of cluster.members.values()) await cluster.world.run(member.snapshot());
+  const baseAt = vi.fn<NonNullable<CoreKind<never>['baseAt']>>(zab().baseAt);
+  await cluster.open(follower, { protocols: [{ ...zab(), baseAt }] });
+  expect(await totalAt(follower)).toBe(2);
+  expect(baseAt.mock.calls[0]?.[1]).toEqual(cluster.get(leader).status().config);
+});
+
 test('a read whose index lies beyond the seal is confirmed again by the new core', async () => {
   const seen = { isArmed: false, newReads: 0 };
   const core = altered(raft(), (inner) => ({

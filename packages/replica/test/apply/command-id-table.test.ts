@@ -55,3 +55,9 @@ test('a table that was never used leaves the format of snapshots alone', () => {
   expect(new CommandIdTable().encode()).toBeUndefined();
   expect(throughSnapshot(new CommandIdTable()).isUsed).toBe(false);
 });
+
+test('an empty reply does not count as dropped after a snapshot', () => {
+  const table = new CommandIdTable();
+  add(table, 'a', 0);
+  expect(throughSnapshot(table).find('a', 0).reply).toEqual(new Uint8Array(0));
+});
