@@ -121,6 +121,15 @@ describe('same-commands', () => {
     expect(it.broken).toHaveLength(3);
   });
 
+  test('does not take a vote below a received snapshot for the committed entry', () => {
+    const it = harness();
+    it.append(it.one, { entries: [entry(1, 2, 'chosen')] });
+    it.drain(it.one, { commit: { index: 1, gate: 1 } });
+    it.append(it.two, { entries: [entry(1, 1, 'outvoted')] }, { snapshotMark: { index: 1 } as never, compactBelow: 2 });
+    it.drain(it.two, { commit: { index: 1, gate: 2 } });
+    expect(it.broken).toEqual([]);
+  });
+
   test('detects the commit of a missing entry', () => {
     const it = harness();
     it.drain(it.one, { commit: { index: 1, gate: 0 } });

@@ -86,6 +86,19 @@ describe('promises-kept', () => {
     expect(it.broken).toEqual(['promises-kept', 'promises-kept']);
   });
 
+  test('a vote in a batch that the replica has copied does not become durable with an earlier write', () => {
+    const it = new Harness(oneVotePerTerm);
+    const [one] = it.members as [MemberRecord];
+    it.write(one, {}, false);
+    vote(it, 1, 2, false);
+    it.ledger.durable(one, 1);
+    it.ledger.ended(one, { how: 'power-lost' });
+    it.ledger.born(one);
+    it.ledger.recovered(one, emptyRecovered);
+    vote(it, 1, 3);
+    expect(it.broken).toEqual([]);
+  });
+
   test('a vote that was never durable may be forgotten with its process', () => {
     const it = new Harness(oneVotePerTerm);
     const [one] = it.members as [MemberRecord];

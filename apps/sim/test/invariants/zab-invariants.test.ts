@@ -159,6 +159,16 @@ test('a committed txn that its leader never proposed, or whose predecessor was l
   expect(it.broken).toEqual(['primary-order']);
 });
 
+test('a txn counts as proposed if its leader steps down in the same turn', () => {
+  const it = new Harness(primaryOrder);
+  it.lead(it.one, 1);
+  it.write(it.one, { entries: [txn(1, 1)] });
+  it.drain(it.one, { role: { ...it.one.role, role: 'follower' } as RoleChange });
+  it.write(it.one, { entries: [txn(2, 1)] });
+  it.commit(it.one, 2);
+  expect(it.broken).toEqual([]);
+});
+
 test('a message that is illegal where it comes is detected', () => {
   const it = new Harness(illegalMessages);
   it.ledger.event(it.one, { type: 'trace', events: [{ event: 'looking' }] });

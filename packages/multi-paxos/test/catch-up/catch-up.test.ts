@@ -68,3 +68,13 @@ test.each([
   net.advance(3000);
   expect(slow.appliedIndex).toBe(net.member(1).appliedIndex);
 });
+
+test('a lagging member that reaches no acceptor asks a learner, and does not spin if it reaches nobody', () => {
+  const lone = new Lone({ self: 3, genesis: { id: 1, voters: [1, 2, 3], learners: [4], members: [] } });
+  lone.hear(1, heartbeat('1.1', { chosenUpTo: 9 }));
+  for (const acceptor of [1, 2]) lone.linkDown(acceptor);
+  expect(lone.wake().nextDeadline).toBeGreaterThan(lone.now);
+  expect(lone.sent('learn-request')).toMatchObject([{ to: [4] }]);
+  lone.linkDown(4);
+  expect(lone.wake().nextDeadline).toBeGreaterThan(lone.now);
+});

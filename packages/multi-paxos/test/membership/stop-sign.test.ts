@@ -24,3 +24,12 @@ test('an acceptor promises in the next instance only once it holds the stop-sign
   lone.hear(3, { kind: 'prepare', ballot: ballot('9.3'), fromSlot: 1 });
   expect(lone.effects.sends).toMatchObject([{ message: { kind: 'learn-reply', chosenUpTo: 1 } }]);
 });
+
+test('a learner that knows the stop-sign and hears no leader tells the acceptors', () => {
+  const config = { id: 1, voters: [1, 2, 3], learners: [4], members: [] };
+  const lone = new Lone({ self: 4, genesis: config });
+  lone.hear(2, { kind: 'learn-reply', fromSlot: 1, chosenUpTo: 1 }, [configEntry({ ...config, id: 2 }, 1, ballot('2.2'))]);
+  expect(lone.sync().nextDeadline).toBeLessThan(Infinity);
+  lone.wake();
+  expect(lone.sent('learn-reply')).toMatchObject([1, 2, 3].map((id) => ({ to: [id], message: { chosenUpTo: 1 } })));
+});

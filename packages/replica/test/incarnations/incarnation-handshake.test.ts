@@ -1,4 +1,4 @@
-import { frameHead, frameTypes } from '@quorate/interface';
+import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { LinkId, MemberId, IncarnationHistory, RuntimeMessage, TransportHandlers } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { PeerAdmission } from '../../src/peers/admission.ts';
@@ -25,6 +25,8 @@ interface Scenario {
   frame: (link: LinkId, bytes: Uint8Array) => void;
   closed: LinkId[];
   logged: string[];
+  /** The kinds of the messages that were sent. */
+  sent: unknown[];
   up: () => readonly MemberId[];
 }
 
@@ -49,10 +51,12 @@ function setUp(): Scenario {
   let nowMs = 0;
   const closed: LinkId[] = [];
   const logged: string[] = [];
+  const sent: unknown[] = [];
   const transport = {
     delivery: 'fifo',
     setPeers: () => undefined,
-    send: () => true,
+    send: (_link: LinkId, _lane: string, chunks: Uint8Array[]) =>
+      sent.push(runtimeCodec.decode(parseFrame(Buffer.concat(chunks)).head)?.kind) > 0,
     closeLink: (link: LinkId) => closed.push(link),
     queuedBytes: () => 0,
   };
@@ -104,6 +108,7 @@ function setUp(): Scenario {
     frame: (link, bytes) => links.frame(link, bytes),
     closed,
     logged,
+    sent,
     up: () => links.peers(),
   };
 }
@@ -190,4 +195,17 @@ test('an incarnation that a peer’s current directory lacks is reported once, b
   say(22, { kind: 'lives-agreed' });
   expect(up()).toEqual([2]);
   expect(logged).toHaveLength(2);
+});
+
+test('an unanswered handshake is repeated, because some links notice a lost frame only at the next one', () => {
+  const { handlers, pass, tell, sent } = setUp();
+  pass(1000);
+  handlers.linkUp(2, 20, 'member');
+  tell(20, historyOf(2, 21));
+  const first = sent.splice(0);
+  expect(first).toEqual(['lives', 'lives-agreed']);
+  pass(999);
+  expect(sent).toEqual([]);
+  pass(1);
+  expect(sent).toEqual(first);
 });

@@ -396,3 +396,39 @@ test('keeps a tail for a learner that is being synchronised while it compacts', 
   lone.step({ type: 'applied', index: 4 }, { type: 'snapshotTaken', meta: metaOf(4, 1) });
   expect(lone.drain().write).toMatchObject({ snapshotMark: { index: 4 }, compactBelow: 3 });
 });
+
+const kindsFor = ({ effects, links }: Lone, peer: number): string[] =>
+  effects.sends.flatMap((send) => (send.lane === 'log' && send.links.includes(links.get(peer) ?? 0) ? send.message.kind : []));
+
+test('a COMMIT that two followers share does not overtake the PROPOSE of the slower one', () => {
+  const lone = leaderOf({ limits: { windowMessages: 1 } });
+  for (const counter of [2, 3]) {
+    lone.propose('a');
+    lone.hear(1, { kind: 'ack', epoch: 1, from: counter, to: counter });
+  }
+  lone.step({ type: 'persisted', write: lone.writes });
+  lone.hear(2, { kind: 'ack', epoch: 1, from: 2, to: 2 });
+  expect(lone.sent('commit')).toMatchObject([{ to: [1, 2], message: { from: 2, to: 3 } }]);
+  expect(kindsFor(lone, 2)).toEqual(['propose', 'commit']);
+});
+
+test('a PROPOSE for the other followers does not overtake the NEWLEADER of one that joins in the same turn', () => {
+  const lone = leaderOf();
+  lone.linkUp(2);
+  lone.hear(2, { kind: 'cepoch', acceptedEpoch: 1 });
+  const message = { kind: 'ack-epoch', epoch: 1, counts: false, currentEpoch: 1, zxidEpoch: 1, zxidCounter: 1 } as const;
+  lone.step({ type: 'message', from: 2, link: 21, message, entries: [] });
+  lone.propose('a');
+  const first = kindsFor(lone, 2);
+  lone.drain();
+  expect([...first, ...kindsFor(lone, 2)]).toEqual(['diff', 'new-leader', 'propose']);
+});
+
+test('a leader that steps down does not answer a sync over the new link of a follower that has left', () => {
+  const lone = leaderOf();
+  lone.hear(1, { kind: 'sync', epoch: 1, incarnation: 1, context: 5 });
+  lone.linkUp(1);
+  lone.linkDown(2);
+  while (lone.role === 'leader') lone.wake();
+  expect(lone.sent('sync-response')).toEqual([]);
+});

@@ -87,6 +87,27 @@ test('continues after a snapshot once the learner has stored it, and offers it a
   expect(lone.sent('propose')).toMatchObject([{ message: { zxidEpoch: 3, zxidCounter: 2 } }]);
 });
 
+test('a snapshot that is stored after the log behind it was compacted does not count as refused', () => {
+  const lone = new Lone({ self: 3, recovered: recoveredLog([1, 1, 1, 3, 3, 7], { commit: 3 }), limits: { tailBytes: 0 } });
+  lone.ready([1], [7, 1], 7, 7);
+  lone.step({ type: 'applied', index: 6 }, { type: 'snapshotTaken', meta: metaOf(4, 3, 4) });
+  lone.drain();
+  lone.sync();
+  lone.hear(2, { kind: 'cepoch', acceptedEpoch: 1 });
+  lone.ackEpoch(2, [1, 1], 1);
+  // The leader keeps no txns for a learner that has been silent for two election timeouts.
+  for (let ms = 0; ms < 2000; ms += 100) {
+    lone.advance(100);
+    lone.hear(1, { kind: 'stored', epoch: 8, zxidEpoch: 7, zxidCounter: 1 });
+  }
+  lone.step({ type: 'snapshotTaken', meta: metaOf(6, 7, 6) });
+  expect(lone.drain().write).toMatchObject({ compactBelow: 7 });
+  lone.sync();
+  // The learner now expects txns, so a second offer on this link would be illegal.
+  lone.hear(2, { kind: 'stored', epoch: 8, zxidEpoch: 3, zxidCounter: 1 });
+  expect(lone.effects.closes).toMatchObject([{ link: 20, reason: expect.stringContaining('compacted') }]);
+});
+
 test('NEWLEADER waits for the own epoch on the own disk, and PROPOSEs emitted later are behind it in the lane', () => {
   const lone = leaderOf();
   const [first] = lone.sent('new-leader');
