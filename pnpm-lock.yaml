@@ -1430,6 +1430,39 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
+  tests/compat:
+    devDependencies:
+      '@quorate/bench':
+        specifier: workspace:^
+        version: link:../../apps/bench
+      '@quorate/health':
+        specifier: workspace:^
+        version: link:../../apps/health
+      '@quorate/kv':
+        specifier: workspace:^
+        version: link:../../apps/kv
+      '@quorate/lock':
+        specifier: workspace:^
+        version: link:../../apps/lock
+      '@quorate/playground':
+        specifier: workspace:^
+        version: link:../../apps/playground
+      '@quorate/processes':
+        specifier: workspace:^
+        version: link:../support/processes
+      '@quorate/sim':
+        specifier: workspace:^
+        version: link:../../apps/sim
+      '@quorate/table':
+        specifier: workspace:^
+        version: link:../../apps/table
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+
   tests/integration:
     devDependencies:
       '@quorate/client':
@@ -1840,6 +1873,9 @@ importers:
       '@quorate/browser':
         specifier: workspace:^
         version: link:../../tests/browser
+      '@quorate/compat':
+        specifier: workspace:^
+        version: link:../../tests/compat
       '@quorate/examples':
         specifier: workspace:^
         version: link:../../apps/examples

@@ -44,10 +44,10 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # the upgrade tests build the releases from history
+          fetch-depth: 0 # the upgrade tests build the releases from history, and the fixtures are compared with it
           persist-credentials: false
       - uses: ./.github/actions/toolchain
-      - run: .ci/run
+      - run: .ci/run # all phases, among them the compatibility suite
   pack:
     needs: version
     if: needs.version.outputs.waiting == 'false'

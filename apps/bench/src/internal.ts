@@ -1,6 +1,7 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { createCluster } from './systems/processes/launcher.ts';
 export type { LaunchedCluster, LaunchedMember, LaunchOptions, ServiceProgram } from './systems/processes/launcher.ts';
+export { spawnMember } from './systems/processes/member-process.ts';
 export { ChildProcesses } from './measure/child-processes.ts';
 export { runRounds } from './measure/run-rounds.ts';
 export { median, quantile } from './measure/statistics/median.ts';

@@ -48,7 +48,7 @@ export { startRedisGroup, startRedisWriter } from './redis-group.ts';
 export type { RedisGroup, RedisGroupOptions, RedisWriter } from './redis-group.ts';
 export { hasNamespaces, openHosts } from './network-hosts.ts';
 export type { NetworkHosts } from './network-hosts.ts';
-export { createCluster } from '@quorate/bench/internal';
+export { createCluster, spawnMember } from '@quorate/bench/internal';
 export type { LaunchedCluster, LaunchedMember, LaunchOptions, ServiceProgram } from '@quorate/bench/internal';
 export { serviceProgram, tableEngine } from './service-programs.ts';
 export { LargeTable } from './large-table.ts';
