@@ -22,7 +22,9 @@ import { lastWithoutFeatures, newestRelease } from './releases.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const subjects = [kv, lock, health, table, embeddedNode];
-const cells = subjects.flatMap((subject) => protocols.map((protocol) => ({ subject, protocol })));
+/** A table is a space on nodes, so the table service covers mixed nodes on the other protocols. tests/compat opens their stored data. */
+const protocolsOf = (subject: Cell['subject']) => (subject === embeddedNode ? ['multi-paxos'] : protocols);
+const cells = subjects.flatMap((subject) => protocolsOf(subject).map((protocol) => ({ subject, protocol })));
 /** The releases with all four services, but without an engine on disk. */
 const withoutRocksdb = new Set(['4ab447f']);
 const lastWithoutCommandIds = 'c9a6ab8';
@@ -59,7 +61,7 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
       'its tables on RocksDB keep every write in an upgrade with a rollback',
       async () => {
         const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
-        await upgradeWithRollback({ subject: table, protocol: 'zab' }, inRelease(table.launch.program), onRocksdb);
+        await upgradeWithRollback({ subject: table, protocol: 'raft' }, inRelease(table.launch.program), onRocksdb);
       },
     );
 
@@ -100,7 +102,8 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
 
 async function upgradeWithRollback(cell: Cell, program: string, { node, flags = [] }: LaunchOptions = {}): Promise<void> {
   const { subject } = cell;
-  const { cluster } = await planned(cell, { size: 3, node, flags: ['--snapshot-count=10', ...flags] });
+  // These processes serve only a few dozen requests each, so optimizing their code costs more than it saves.
+  const { cluster } = await planned(cell, { size: 3, node, nodeFlags: ['--no-opt'], flags: ['--snapshot-count=10', ...flags] });
   const old = { program };
   const [n1, n2, n3] = cluster.members;
   await cluster.serve(old);
