@@ -24,7 +24,7 @@ const read = (file: string): string => readFileSync(join(directory, file), 'utf8
 
 it("measures the guide's config with real processes and in virtual time", async () => {
   const brief =
-    '--short --slices 8 --seconds 1 --warm-up 1 --failover-trials 0 --detector-seconds 0 --load-steps 0 --fault-seeds 1 --election-timeout 300'.split(
+    '--short --members 1 --slices 8 --seconds 1 --warm-up 1 --failover-trials 0 --detector-seconds 0 --load-steps 0 --fault-seeds 1 --election-timeout 300'.split(
       ' ',
     );
   const { code, stdout, stderr } = await bench(

@@ -27,8 +27,8 @@ function isRunning(pid: string): boolean {
   }
 }
 
-async function measured(config: string, { hangMs = 60_000, members = 3, slices = 1 } = {}): Promise<BenchRun> {
-  const run = quietRun(join(folder, 'data'), shortSettings({ repeats: 1, loadSteps: 2, members, slices }));
+async function measured(config: string, { hangMs = 60_000, members = 3, slices = 1, loadSteps = 0 } = {}): Promise<BenchRun> {
+  const run = quietRun(join(folder, 'data'), shortSettings({ repeats: 1, loadSteps, members, slices }));
   await runConfig(run, config, hangMs);
   expect(run.incomplete).toBe(true);
   expect(readdirSync(join(folder, 'data'))).toEqual([]);
@@ -45,25 +45,31 @@ function faultsOf({ notMeasured }: BenchRun): Record<string, string> {
 }
 
 const like = (pattern: RegExp): string => expect.stringMatching(pattern) as string;
+const cellsOf = ({ cells }: BenchRun) =>
+  cells.map(({ system, repeats }) => [system.name, system.durability, repeats.at(-1)?.survivedKill]);
 
 it('reports parts that throw or lose writes, and measures the others', async () => {
-  const run = await measured('faults', { slices: 2 });
+  const run = await measured('local-faults', { members: 1, loadSteps: 2 });
   expect(faultsOf(run)).toEqual({
     'at import': like(/^system threw: at the start, creating the storage failed: .*Cannot find module .*absent\.mjs/u),
     'at start': like(/^system threw: at the start, creating the transport failed: Error: injected \(faulty-parts\.mjs:\d+\)/u),
     'under load': like(/^system threw: under load, member n\d .*injected.*faulty-parts\.mjs/u),
-    'flaky codec': like(/^system threw: under load, member n\d could not decode \d+ messages/u),
-    'writes late': like(/^system lost-writes: .* \d+ of \d+ acknowledged writes were missing/u),
     forgetful: like(/^system lost-writes: .* (\d+) of \1 acknowledged writes were missing.*durable: false/u),
   });
-  expect(run.cells.map(({ system, repeats }) => [system.name, system.durability, repeats.at(-1)?.survivedKill])).toEqual([
-    ['pigeons', 'synced', true],
-    ['honest', 'memory', undefined],
-  ]);
-  expect(run.loadCurves?.map(({ system }) => system.name)).toEqual(['pigeons', 'honest']);
+  expect(cellsOf(run)).toEqual([['honest', 'memory', undefined]]);
+  expect(run.loadCurves?.map(({ system }) => system.name)).toEqual(['honest']);
   const capacity = run.cells[0]?.operationsPerSecond.median ?? 0;
   const points = run.loadCurves?.[0]?.points ?? [];
   expect(points.map(({ offeredPerSecond }) => offeredPerSecond)).toEqual([Math.round(capacity / 2), Math.round(capacity)]);
+}, 240_000);
+
+it('reports parts that lose messages or the last writes of a cluster, and measures the cluster beside them', async () => {
+  const run = await measured('faults', { slices: 2 });
+  expect(faultsOf(run)).toEqual({
+    'flaky codec': like(/^system threw: under load, member n\d could not decode \d+ messages/u),
+    'writes late': like(/^system lost-writes: .* \d+ of \d+ acknowledged writes were missing/u),
+  });
+  expect(cellsOf(run)).toEqual([['pigeons', 'synced', true]]);
 }, 240_000);
 
 it('reports parts that hang, even on one member only', async () => {

@@ -3,22 +3,32 @@ import { answerSection } from '../../src/report/answer/answer-section.ts';
 import { faultCases } from '../../src/report/answer/cases.ts';
 import { notes } from '../../src/report/answer/causes.ts';
 import { medianOf } from '../../src/report/answer/under-faults.ts';
+import { reportDocument } from '../../src/report/report-document.ts';
+import { faultStudyFormat } from '../../src/report/result/fault-study.ts';
 import type { FaultStudy } from '../../src/report/result/fault-study.ts';
+import { terminalReport } from '../../src/report/terminal.ts';
 import { isRounded, publishedRow } from '../fixtures/published-figures.ts';
 import { smallFailovers } from '../fixtures/small-comparison.ts';
-import { runFaultStudy } from '../fixtures/run-faults.ts';
+import { studyInProcess } from '../fixtures/shared-trials.ts';
 import { storedComparison } from '../fixtures/stored-comparison.ts';
 
 let all: FaultStudy;
 let study: FaultStudy;
 let text: string;
 
-// A verdict needs nearly all seeds of one system to be worse, so two seeds find the faults that are worth the default ten.
+// A verdict needs nearly all seeds of one system to be worse, so two seeds find the rows that are worth the default ten.
 beforeAll(async () => {
-  all = (await runFaultStudy('--seeds 2')).study;
-  const suspects = faultCases(all).flatMap(({ row, isOpen }) => (isOpen ? row.name : []));
-  const faults = new Set(['leader-killed', 'leader-silent', ...notes.map(({ fault }) => fault), ...suspects]);
-  ({ study, text } = await runFaultStudy(`--faults ${[...faults].join(',')}`));
+  all = await studyInProcess('--seeds 2');
+  const suspects = faultCases(all).flatMap(({ row, isOpen }) => (isOpen ? row : []));
+  const withSize = (size: number, ...published: string[]) => {
+    const noted = notes.flatMap(({ fault, members }) => (members.includes(size) ? fault : []));
+    const open = suspects.flatMap(({ name, members }) => (members === size ? name : []));
+    return studyInProcess(`--members ${size} --faults ${[...new Set([...published, ...noted, ...open])].join(',')}`);
+  };
+  const [five, three] = [await withSize(5, 'leader-killed', 'leader-silent'), await withSize(3)];
+  study = { ...five, systems: all.systems, faults: [...five.faults, ...three.faults] };
+  const result = { ...study, format: faultStudyFormat, version: '0.0.0', commandLine: ['faults'], leftOut: [] };
+  text = terminalReport(reportDocument({ study: result }), 120).replaceAll(/\s+/gu, ' ');
 }, 1_200_000);
 
 const rowOf = (from: FaultStudy, fault: string, size: number) =>

@@ -12,6 +12,7 @@ import { faultTrial } from '../../src/studies/faults/fault-trial.ts';
 import { localPlayground } from '../../src/studies/faults/run-faults.ts';
 import { configPath } from '../fixtures/run-config.ts';
 import { runFaultStudy } from '../fixtures/run-faults.ts';
+import { studyInProcess } from '../fixtures/shared-trials.ts';
 
 const protocols: readonly ProtocolName[] = ['raft', 'multi-paxos', 'zab'];
 const usual = { members: 5, electionTimeoutMs: 1000, heartbeatMs: 100, delayMs: 1, seed: 1 };
@@ -59,14 +60,12 @@ test('another jitter makes no other protocol, and a fixed timer is named as a se
 });
 
 test('with --same-timers, the lead of ZAB is named as a setting', { timeout: 240_000 }, async () => {
-  const { study } = await runFaultStudy(
-    '--faults leader-silent --members 3 --protocols multi-paxos,zab --same-timers --seeds 16',
-  );
+  const study = await studyInProcess('--faults leader-silent --members 3 --protocols multi-paxos,zab --same-timers --seeds 16');
   expect(judged(study)).toMatchObject([{ judgment: { best: [{ name: 'ZAB' }] }, cause: { kind: 'a setting' } }]);
 });
 
 test('takes the workload and a fault of a config, at a rate', { timeout: 240_000 }, async () => {
-  const flags = '--faults outage --members 3 --protocols raft --seeds 1 --rate 50 --config';
+  const flags = '--faults outage --members 3 --protocols raft --seeds 1 --rate 50 --same-timers --config';
   const { study, text } = await runFaultStudy(flags, configPath('own-fault'));
   const [run] = study.faults[0]?.cells[0]?.runs ?? [];
   expect(study.settings.workload).toBe('counter');
@@ -79,7 +78,7 @@ test('takes the workload and a fault of a config, at a rate', { timeout: 240_000
 test('takes a matrix and a mix of YCSB', { timeout: 240_000 }, async () => {
   const sites = fileURLToPath(new URL('../fixtures/five-sites.csv', import.meta.url));
   const flags = '--faults none --protocols zab --seeds 1 --workload ycsb-f --placement Virginia,Oregon,Tokyo --leader Oregon';
-  const { study } = await runFaultStudy(`${flags} --round-trips`, sites);
+  const { study } = await runFaultStudy(`${flags} --same-timers --round-trips`, sites);
   // A read and then a write each take the round trip from Oregon to Virginia. The read may wait for an earlier round.
   const p99Ms = study.faults[0]?.cells[0]?.runs[0]?.p99Ms;
   expect(p99Ms).toBeGreaterThan(2 * 87);
@@ -89,7 +88,7 @@ test('takes a matrix and a mix of YCSB', { timeout: 240_000 }, async () => {
 test.skipIf(chromiumPath === undefined && process.env['CI'] !== 'true')(
   'a cell opens its run without a server',
   async () => {
-    const { study } = await runFaultStudy('--faults leader-killed --protocols raft --seeds 1');
+    const { study } = await runFaultStudy('--faults leader-killed --protocols raft --seeds 1 --same-timers');
     const hostile = { ...study, settings: { ...study.settings, playground: 'javascript:alert(1)' } };
     expect(htmlReport(reportDocument({ study: hostile }))).not.toContain('href="javascript');
     const chromium = await openChromium();
