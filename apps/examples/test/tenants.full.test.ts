@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
@@ -26,7 +27,7 @@ const patience = { timeout: 60_000, interval: 200 };
 
 /** Writes unique notes through one node until it is stopped or the node is gone, and records what became of each. */
 function startWriter(url: string, name: string) {
-  const writer = { acknowledged: [] as string[], refused: [] as string[], isStopped: false };
+  const writer = { acknowledged: [] as string[], refused: [] as string[], isStopped: false, pauseMs: 0 };
   const write = async (note: string): Promise<void> => {
     const response = await fetch(`${url}/${note.split(' ')[0]}`, { method: 'POST', body: note });
     const { outcome } = (await response.json()) as { outcome?: string };
@@ -34,7 +35,10 @@ function startWriter(url: string, name: string) {
     else if (outcome === 'not-applied') writer.refused.push(note);
   };
   const loop = async (): Promise<void> => {
-    for (let i = 0; !writer.isStopped; i++) await write(`${tenants[i % tenants.length]} ${name} ${i}`);
+    for (let i = 0; !writer.isStopped; i++) {
+      await write(`${tenants[i % tenants.length]} ${name} ${i}`);
+      if (writer.pauseMs > 0) await sleep(writer.pauseMs);
+    }
   };
   return Object.assign(writer, { ended: loop().catch((error: unknown) => error) });
 }
@@ -85,6 +89,8 @@ test.each(storyProtocols('zab'))(
     await Promise.all(writers.slice(0, 2).map(({ ended }) => ended));
     const unhealed = async () => (await states()).filter((state) => !/^at-risk (?:ap|us) ap,(?:ap|us),us$/u.test(state));
     await eachWrites(survivors);
+    // The kill had to find writes in flight. Healing takes many seconds, in which a trickle is enough.
+    for (const writer of survivors) writer.pauseMs = 100;
     await expect.poll(unhealed, patience).toEqual([]);
 
     example.type('start eu');

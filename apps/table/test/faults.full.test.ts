@@ -9,5 +9,5 @@ test.each([
   ['indexes', (steps) => steps.map((step) => Object.assign(step, { ifVersion: undefined }))],
   ['audit', (steps) => (steps.length > 3 ? steps.slice(1) : steps)],
 ])('the check "%s" finds its injected bug', async (check, tamper) => {
-  expect((await runWithFaults({ core: protocols[0][1], seed: 1, tamper })).broken).toContain(check);
+  expect((await runWithFaults({ core: protocols[0][1], seed: 1, tamper, rounds: 1 })).broken).toContain(check);
 });

@@ -46,7 +46,9 @@ test('the command of the guide compares the plug-in with files', () => {
   const words = /(?<=^npx quorate-bench ).*/mu.exec(guide)?.[0].split(' ') ?? [];
   const json = join(scratch(), 'result.json');
   const briefly =
-    '--repeats 1 --seconds 1 --warm-up 1 --loops closed --failover-trials 0 --detector-seconds 0 --load-steps 0'.split(' ');
+    '--members 1 --repeats 1 --seconds 1 --warm-up 1 --loops open --rate 100 --keys 100 --failover-trials 0 --detector-seconds 0 --load-steps 0'.split(
+      ' ',
+    );
   run(root, process.execPath, 'apps/bench/bin/quorate-bench.mjs', ...words, ...briefly, '--json', json);
   const { cells } = JSON.parse(readFileSync(json, 'utf8')) as {
     cells: { system: { label: string }; latency: { count: number } }[];

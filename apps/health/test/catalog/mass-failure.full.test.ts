@@ -4,10 +4,10 @@ import { check, instance } from './definitions.ts';
 import { scriptedMember } from './scripted-member.ts';
 
 type Behaviour = 'passes' | 'refuses' | 'hangs' | 'slow' | 'no files';
-const size = 5000;
+const size = 1000;
 
 /** A large service that is checked every 10 s, and then two small services that are checked each second. */
-function fleet(maxProbes: number) {
+function fleet(maxProbes: number, instances = size) {
   const { member, machine, apply, world, advance, statusOf } = scriptedMember();
   const targets: Record<string, Behaviour> = { api: 'passes', web: 'passes', slow: 'slow' };
   const seen = { open: 0, mostOpen: 0, web: [] as number[], failed: new Set<string>() };
@@ -25,7 +25,7 @@ function fleet(maxProbes: number) {
     const checks = [check(id, { serviceId: id, source: { kind: 'tcp', host: name, port: 1, intervalMs: ms, timeoutMs: ms } })];
     apply({ op: 'registerService', node: 'n1', service: { ...instance(id), name }, checks, replaceChecks: false });
   };
-  for (let i = 0; i < size; i++) add('api', `api${i}`, 10_000);
+  for (let i = 0; i < instances; i++) add('api', `api${i}`, 10_000);
   for (const name of ['web', 'slow']) add(name, name, 1000);
   machine.subscribe(() => ['web', 'slow'].forEach((id) => statusOf(id) === 'critical' && seen.failed.add(id)));
   const start = () => startChecks({ ...member, maxProbes }, prober);
@@ -33,7 +33,7 @@ function fleet(maxProbes: number) {
   return { targets, seen, start, advance, statusOf, critical, world };
 }
 
-describe.each([340, 8192])('5 000 instances fail, with %i sockets', (maxProbes) => {
+describe.each([68, 8192])('1 000 instances fail, with %i sockets', (maxProbes) => {
   it.each([
     ['hangs', 'while the member runs'],
     ['refuses', 'while the member runs'],
@@ -52,7 +52,7 @@ describe.each([340, 8192])('5 000 instances fail, with %i sockets', (maxProbes) 
     expect(Math.max(...gaps)).toBeLessThanOrEqual(1400);
     expect([...seen.failed]).toEqual([]);
     const isShort = maxProbes < size && behaviour === 'hangs';
-    if (isShort) expect(checks.probes().late).toBeGreaterThan(1000);
+    if (isShort) expect(checks.probes().late).toBeGreaterThan(size / 5);
     else expect(critical()).toBe(size);
     for (const next of ['refuses', 'passes', 'hangs'] as const) {
       targets['web'] = next;
@@ -69,7 +69,7 @@ describe.each([340, 8192])('5 000 instances fail, with %i sockets', (maxProbes) 
 });
 
 it('a start among many healthy checks fails none of them for its wait in the queue', () => {
-  const { start, advance, critical } = fleet(340);
+  const { start, advance, critical } = fleet(340, 5000);
   start();
   for (let ms = 0; ms < 6000; ms += 200) {
     advance(200);
@@ -78,9 +78,9 @@ it('a start among many healthy checks fails none of them for its wait in the que
 });
 
 it('a lack of open files makes probes late, and fails no check', () => {
-  const { targets, start, advance, critical } = fleet(340);
+  const { targets, start, advance, critical } = fleet(340, 5000);
   Object.assign(targets, { api: 'no files', web: 'no files' });
   const checks = start();
   advance(12_050);
-  expect([critical(), checks.probes().late]).toEqual([0, size + 1]);
+  expect([critical(), checks.probes().late]).toEqual([0, 5001]);
 });

@@ -29,7 +29,7 @@ export async function expectCleanRun(core, seed: number) {
  * Runs clients against four nodes in virtual time while tables split, nodes lose power and the network is partitioned. Clients repeat their
  * transfers as the SDKs do, and also lose answers. Resolves with the broken invariants. `tamper` changes the steps of every transaction.
  */
-export async function runWithFaults({ core, seed, tamper }) {
+export async function runWithFaults({ core, seed, tamper, rounds }) {
   const random = createRandomSource(seed).stream(1);
   const pick = (list) => list[Math.floor(random() * list.length)];
   const nodes = Object.fromEntries(names.map((name) => [name, {}]));
@@ -40,7 +40,7 @@ export async function runWithFaults({ core, seed, tamper }) {
   const clients = Promise.all(
     [transfers, transfers, transfers, audits, churn, churn].map((client, i) => client(run, request, i)),
   );
-  await Promise.race([clients, injectFaults(cluster, run)]);
+  await Promise.race([clients, injectFaults(cluster, run, rounds)]);
   run.isOver = true;
   await cluster.run(clients);
   // A global index is read from a local replica, so that must have caught up, and every transaction must have ended.

@@ -12,7 +12,7 @@ describe.skipIf(lacksEtcdctl).each(protocols)('%s under a writer', (protocol) =>
   test('a learner is added, promoted, made leader and removed', slow, async () => {
     const { serve, start, ask, runEtcdctl, row, id, add, url } = await operatedCluster(protocol);
     await Promise.all([1, 2, 3].map((n) => serve(n)));
-    const expectAllWrites = writerLoop(url(1));
+    const expectAllWrites = writerLoop(url(1), { pauseMs: 20 });
     expect(await runEtcdctl(`${add(4)} --learner`)).toContain('ETCD_INITIAL_CLUSTER_STATE="existing"');
     expect((await ask(add(4))).stderr).toContain('Peer URLs already exists');
     expect(await row(4)).toMatch(/unstarted.*true$/u);
@@ -36,7 +36,7 @@ describe.skipIf(lacksEtcdctl).each(protocols)('%s under a writer', (protocol) =>
   test('a wiped member is replaced as its error advises, and later continues alone', slow, async () => {
     const { serve, start, stop, runEtcdctl, row, id, add, url, plan } = await operatedCluster(protocol);
     await Promise.all([1, 2, 3].map((n) => serve(n)));
-    const expectAllWrites = writerLoop(url(1));
+    const expectAllWrites = writerLoop(url(1), { pauseMs: 20 });
     const watchers = [[3], [3, 2, 1]].map((order) => new ResumingWatcher(order.map(url), allKeys));
     const wipe = async () => {
       await stop(3);

@@ -37,8 +37,9 @@ const walkthroughs: Readonly<Record<string, Walkthrough>> = {
     expect(await start(next(), /is ready.*\n/u)).toMatch(/ready: zab.*data in memory/u);
     await stopAll();
     await run(next());
-    // Fewer and shorter runs than on the page.
-    const briefly = '--repeats 1 --warm-up 1 --members 1 --failover-trials 0 --detector-seconds 0 --load-steps 0';
+    // Fewer, shorter and lighter runs than on the page.
+    const briefly =
+      '--repeats 1 --seconds 1 --loops open --rate 100 --keys 100 --warm-up 1 --members 1 --failover-trials 0 --detector-seconds 0 --load-steps 0';
     const report = await run(next().replace('--quick', `--quick ${briefly}`));
     for (const system of ['defaults', 'paxos', 'websocket', 'segments', 'all'])
       expect(report).toMatch(new RegExp(`${system}\\b.*\\d`, 'u'));
