@@ -1,4 +1,4 @@
-# What a change must pass. `.ci/run` is the whole of it on Linux; other systems run what a contributor runs.
+# What a change must pass. On Linux, each phase of `.ci/run` is a job; other systems run what a contributor runs.
 name: CI
 on:
   pull_request:
@@ -16,8 +16,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest that is supported, and what is maintained.
-        node: ['20.19', '22', '24', '26']
+        phase: [checks, quick, rest, long, timed, clients, compat, packing]
+        # The oldest supported version runs everything, and the maintained ones run the quick tests.
+        node: ['20.19']
+        include:
+          - { phase: quick, node: '22' }
+          - { phase: quick, node: '24' }
+          - { phase: quick, node: '26' }
     steps:
       - uses: actions/checkout@v6
         with:
@@ -25,7 +30,7 @@ jobs:
       - uses: ./.github/actions/toolchain
         with:
           node: ${{ matrix.node }}
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.phase }}
   contributor:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60

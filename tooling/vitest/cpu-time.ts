@@ -1,14 +1,14 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import process from 'node:process';
 import { afterAll, expect } from 'vitest';
+import { root } from '../setup/repository.mjs';
 
-// Appends the CPU time of each test file to the list that tooling/setup/testing/run-tests.mjs names.
+// Appends the CPU time of each test file to the list that .ci/run names.
 const list = process.env['TEST_CPU_LIST'];
-const file = expect.getState().testPath;
-const before = cpuSeconds();
-afterAll(() => {
-  if (list !== undefined) appendFileSync(list, `${(cpuSeconds() - before).toFixed(1)}\t${file}\n`);
-});
+if (list !== undefined) {
+  const [file, before] = [expect.getState().testPath?.slice(root.length + 1), cpuSeconds()];
+  afterAll(() => appendFileSync(list, `${(cpuSeconds() - before).toFixed(1)}\t${file}\n`));
+}
 
 /** The CPU time of this process. On Linux, the time of its children that have ended is included. */
 function cpuSeconds(): number {

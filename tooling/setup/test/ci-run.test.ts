@@ -1,147 +1,80 @@
-import { execFile, execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { basename, delimiter, join } from 'node:path';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { root } from '../repository.mjs';
 import { checks } from '../testing/run-checks.mjs';
 
-const scripts = fileURLToPath(new URL('../../../.ci', import.meta.url));
 /** The system programs that the scripts need. The package manager is not among them, so that nothing is installed. */
-const programs = ['bash', 'dirname', 'mktemp', 'rm', 'tee', 'grep', 'tail', 'timeout', 'cp', 'cat', 'env'];
+const programs = ['bash', 'dirname', 'mkdir', 'mktemp', 'rm', 'tee', 'grep', 'sort', 'head', 'tail', 'timeout', 'cat', 'env'];
 const folders = (process.env['PATH'] ?? '').split(delimiter);
-const found = programs.map((name) => folders.map((folder) => join(folder, name)).find((path) => existsSync(path)));
+const found = programs.flatMap((name) => folders.map((folder) => join(folder, name)).find((path) => existsSync(path)) ?? []);
 
 let folder = '';
-let printed = '';
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'quorate-ci-'));
-  for (const name of ['bin', 'checkout/.ci', 'shared/compat']) mkdirSync(join(folder, name), { recursive: true });
-  // The copies must not find what this machine has in /usr/sbin.
-  const copy = (name: string) => readFileSync(join(scripts, name), 'utf8').replaceAll('/usr/sbin', join(folder, 'sbin'));
-  for (const name of ['run', 'install']) writeFileSync(join(folder, 'checkout', '.ci', name), copy(name));
-  writeFileSync(join(folder, 'checkout/.ci/bare'), 'BARE=bare exec "$@"\n');
-  for (const path of found) if (path !== undefined) symlinkSync(path, join(folder, 'bin', path.slice(path.lastIndexOf('/') + 1)));
-  const ofTests = execFileSync('bash', [join(scripts, 'install'), '--list'], { encoding: 'utf8', stdio: 'pipe' });
-  for (const name of ofTests.trim().split('\n')) says(`bin/${name}`, '');
-  says('bin/npm', '3 passed, 0 failed');
-  says('bin/node', '2 passed, 0 failed');
-});
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+const read = (name: string, base = folder) => readFileSync(join(base, name), 'utf8').trimEnd();
+const write = (name: string, script: string) =>
+  writeFileSync(join(folder, name), `#!/usr/bin/env bash\n${script}\n`, { mode: 0o755 });
 
-/** Creates a program that prints a line. */
-function says(name: string, line: string, code = 0): void {
-  writeFileSync(join(folder, name), `#!/usr/bin/env bash\necho "${line}"\nexit ${code}\n`);
-  chmodSync(join(folder, name), 0o755);
+/** Runs the script with an npm and a Node that run `first`, note their arguments, and pass two tests. */
+function run(first = '', ...args: string[]) {
+  for (const name of ['bin/npm', 'bin/node']) write(name, `${first}\necho $BARE "$*" >>~/calls\necho 2 passed, 0 failed`);
+  writeFileSync(join(folder, 'calls'), '');
+  const env = { PATH: join(folder, 'bin'), HOME: folder, NODE_EXTRA_CA_CERTS: 'extra' };
+  const { status, stdout } = spawnSync(join(folder, 'bin/bash'), ['.ci/run', ...args], { cwd: folder, env, encoding: 'utf8' });
+  return { end: `${status}: ${stdout.trimEnd().split('\n').at(-1)}`, calls: read('calls').split('\n').slice(1) };
 }
 
-/** Runs the script, as if `seconds` had passed. Resolves with its exit code and its last line. */
-function run(seconds = 0): Promise<readonly [number, string | undefined]> {
-  return new Promise((resolve) => {
-    const env = { PATH: join(folder, 'bin'), HOME: folder, SECONDS: String(seconds), NODE_EXTRA_CA_CERTS: 'extra' };
-    execFile(join(folder, 'bin', 'bash'), [join(folder, 'checkout', '.ci', 'run')], { env }, (error, stdout) => {
-      printed = stdout;
-      resolve([error === null ? 0 : Number(error.code), stdout.trimEnd().split('\n').at(-1)]);
-    });
+const on = (word: string, script: string) => `if [[ $* == *${word}* ]]; then ${script}; fi`;
+
+describe.skipIf(found.length < programs.length /* needs the usual programs of Linux */)('.ci/run', () => {
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'quorate-ci-'));
+    for (const name of ['bin', '.ci']) mkdirSync(join(folder, name));
+    // The copies must not find what this machine has in /usr/sbin.
+    for (const name of ['.ci/run', '.ci/install']) write(name, read(name, root).replaceAll('/usr/sbin', join(folder, 'sbin')));
+    write('.ci/bare', 'BARE=bare exec "$@"');
+    const ofTests = execFileSync('bash', ['.ci/install', '--list'], { cwd: root, encoding: 'utf8', stdio: 'pipe' });
+    for (const name of ofTests.trim().split('\n')) write(`bin/${name}`, '');
+    for (const path of found) symlinkSync(path, join(folder, 'bin', basename(path)));
+    return () => rmSync(folder, { recursive: true });
   });
-}
 
-test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
-  'counts the tests, the checks, and what earlier releases promised where that lies beside the checkout',
-  async () => {
-    // The quick tests and their rest, both phases of the full ones, the clients, and both sets of checks.
-    expect(await run()).toEqual([0, '19 passed, 0 failed']);
-    expect(printed).toContain('The compatibility suite did not run');
-    says('shared/compat/run.sh', '28 held, 0 broken');
-    expect(await run()).toEqual([0, '47 passed, 0 failed']);
-    expect(printed).not.toContain('did not run');
-    says('shared/compat/run.sh', '27 held, 1 broken', 1);
-    expect(await run()).toEqual([1, '46 passed, 1 failed']);
-    // A missing last line counts as one failure.
-    says('shared/compat/run.sh', 'etcdctl is missing', 1);
-    expect(await run()).toEqual([1, '19 passed, 1 failed']);
-  },
-);
+  test("runs every tier and check, and the workflow's jobs together run the same", () => {
+    const { end, calls } = run();
+    expect(end).toBe('0: 16 passed, 0 failed');
+    const tiers = ['bare test', '--rest', '--phase=long', '--phase=timed', 'test:interop', 'test:compat'];
+    for (const words of [...tiers, ...checks.map(({ name }) => name)]) expect(calls.join()).toContain(words);
+    const phases = /phase: \[(.+)\]/u.exec(read('.github/workflows/ci.yml', root))?.[1]?.split(', ') ?? [];
+    expect(phases.flatMap((phase) => run('', phase).calls).toSorted()).toEqual(calls.toSorted());
+    for (const args of [['quik'], [''], ['quick', 'rest']]) expect(run('', ...args)).toEqual({ end: '64: ', calls: [] });
+  });
 
-test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
-  'installs the clients beside the long tests, and is done with that before any time is measured',
-  async () => {
-    const note = 'echo "${!#}" >> ~/calls';
-    const slowly = '[ "${!#}" != --install-only ] || { until grep -q long ~/calls; do :; done; timeout 0.3 tail -f /dev/null; }';
-    writeFileSync(join(folder, 'bin/npm'), `#!/usr/bin/env bash\n${note}\n`);
-    writeFileSync(join(folder, 'bin/node'), `#!/usr/bin/env bash\n${slowly}\n${note}\n`);
-    await run();
-    const calls = readFileSync(join(folder, 'calls'), 'utf8').split('\n');
-    expect(calls.slice(4, 9)).toEqual([
-      '--phase=long',
-      '--install-only',
-      'apps/examples/sqlite-storage/build-addon.mjs',
-      '--phase=timed',
-      '--quick',
-    ]);
-  },
-);
+  test.each([
+    ['failed tests', on('compat', 'echo 5 passed, 3 failed; exit 1'), '19 passed, 3 failed'],
+    ['a missing suite', on('compat', 'exit 1'), '14 passed, 1 failed'],
+    ['a timeout', on('timed', 'echo 2 passed, 0 failed; exit 124'), '16 passed, 1 failed'],
+    ['a failed check, before any test', on('lint', 'echo 4 passed, 1 failed; exit 1'), '4 passed, 1 failed'],
+    ['a changed tree', on('timed', 'echo echo changed >>~/bin/git'), '16 passed, 1 failed'],
+    ['a missing program', 'rm ~/bin/promtool', '0 passed, 1 failed'],
+    ['a missing history', 'echo exit 1 >>~/bin/git', '0 passed, 1 failed'],
+  ])('fails for %s', (_, script, counts) => expect(run(script).end).toBe(`1: ${counts}`));
 
-test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
-  'runs the same on a machine that has taken hours',
-  async () => {
-    for (const name of ['npm', 'node'])
-      writeFileSync(join(folder, 'bin', name), '#!/usr/bin/env bash\necho $BARE "$*" >> ~/calls\n');
-    const callsAfter = async (seconds: number) => {
-      rmSync(join(folder, 'calls'), { force: true });
-      expect(await run(seconds)).toEqual([0, '0 passed, 0 failed']);
-      return readFileSync(join(folder, 'calls'), 'utf8').trimEnd().split('\n').toSorted();
-    };
-    const all = [
-      'apps/examples/sqlite-storage/build-addon.mjs',
-      'bare test --silent',
-      'config get cafile',
-      'run test:full --silent -- --phase=long',
-      'run test:full --silent -- --phase=timed',
-      'run test:interop --silent -- --quick',
-      'test --silent -- --rest',
-      'tooling/interop/test-interop.mjs --quick --install-only',
-      'tooling/setup/check.mjs format lint typecheck knip sherif',
-      'tooling/setup/check.mjs tidy pack-check',
-    ];
-    expect([await callsAfter(0), await callsAfter(10_000)]).toEqual([all, all]);
-    expect(all.join(' ').split(' ')).toEqual(expect.arrayContaining(checks.map(({ name }) => name)));
-  },
-);
+  test('installs the clients beside the long tests, and is done with that before any time is measured', () => {
+    const { calls } = run(on('install-only', 'until grep -q long ~/calls; do :; done; timeout 0.3 tail -f /dev/null'));
+    expect(calls.join()).toMatch(/long.*install-only.*build-addon.*timed/u);
+  });
 
-test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
-  "spares the tests Node's extra certificates only if npm has its own",
-  async () => {
-    const certificatesWith = async (cafile: string) => {
-      const note = '[ "${!#}" != --phase=timed ] || echo "$NODE_EXTRA_CA_CERTS,$npm_config_cafile" > ~/seen';
-      writeFileSync(join(folder, 'bin/npm'), `#!/usr/bin/env bash\necho ${cafile}\n${note}\n`);
-      await run();
-      return readFileSync(join(folder, 'seen'), 'utf8').trimEnd();
-    };
-    expect(await certificatesWith('null')).toBe('extra,');
-    const cafile = join(folder, 'ca.pem');
-    writeFileSync(cafile, '');
-    expect(await certificatesWith(cafile)).toBe(`,${cafile}`);
-  },
-);
+  test('lists the CPU time of all phases', () => {
+    run(`${on('rest', 'echo 9 a >>"$TEST_CPU_LIST"')}; ${on('timed', 'echo 10 b >>"$TEST_CPU_LIST"')}`);
+    expect(read('.cache/cpu-per-file.tsv')).toBe('10 b\n9 a');
+  });
 
-test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
-  'fails if a command is ended by its timeout, a program is missing, or the history is',
-  async () => {
-    says('shared/compat/run.sh', '28 held, 0 broken', 124);
-    expect(await run()).toEqual([1, '47 passed, 1 failed']);
-    rmSync(join(folder, 'bin/promtool'));
-    expect(await run()).toEqual([1, '0 passed, 1 failed']);
-    says('bin/promtool', '');
-    says('bin/git', '', 1);
-    expect(await run()).toEqual([1, '0 passed, 1 failed']);
-  },
-);
-
-test.skipIf(found.includes(undefined) /* needs the usual programs of Linux */)(
-  'ends before the tests if formatting, lint or types fail',
-  async () => {
-    says('bin/node', '4 passed, 1 failed', 1);
-    expect(await run()).toEqual([1, '4 passed, 1 failed']);
-  },
-);
+  test.each([
+    ['null', 'extra,'],
+    ['calls', ',calls'],
+  ])("spares the tests Node's extra certificates only if npm has a file of its own (%s)", (cafile, seen) => {
+    run(`${on('cafile', `echo ${cafile}; exit`)}; echo "$NODE_EXTRA_CA_CERTS,$npm_config_cafile" >~/seen`, 'timed');
+    expect(read('seen')).toBe(seen);
+  });
+});

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import process from 'node:process';
 import { run } from '../child.mjs';
@@ -33,22 +33,17 @@ function projectsOf(phase) {
   throw new Problem(`There is no phase "${phase}".`, 'use --phase=long or --phase=timed.');
 }
 
-/**
- * Runs the tests that the arguments select, printing their progress. Returns vitest's report, and the notes that follow the summary: what
- * a quick run has left out, or the files of a slower tier that took the most CPU time.
- */
+/** Runs the tests that the arguments select, printing their progress. Returns vitest's report, and what a quick run has left out. */
 export async function runTests(env, args) {
   const { filters, vitest } = splitArguments(args);
   const folders =
     filters.length > 0 ? await foldersOf(filters, env) : (env.QUORATE_TEST_FOLDERS?.split(',') ?? workspaceFolders());
   const size = sizeOf(args);
-  const cpuList = join(cacheFolder, `cpu-${process.pid}.tsv`);
-  const own = { QUORATE_TEST_FOLDERS: folders.join(','), TEST_SIZE: size, TEST_CPU_LIST: cpuList };
-  const options = { env: { ...env, ...own } };
+  const options = { env: { ...env, QUORATE_TEST_FOLDERS: folders.join(','), TEST_SIZE: size } };
   const runWith = async (...more) => (await runVitest(['--reporter=dot', ...more, ...vitest], options)).report;
   const files = filesOfTests(folders);
   if (args.includes('--rest')) return runRest(shortenedFiles(files), runWith);
-  if (size === 'thorough') return { report: await runWith(), notes: keepCpuList(cpuList) };
+  if (size === 'thorough') return { report: await runWith(), notes: '' };
   const report = await runWith('--tagsFilter=!large');
   const shortened = shortenedFiles(files);
   const lost = lostFiles(report, shortened);
@@ -69,19 +64,6 @@ async function runRest({ scaled, large }, runWith) {
     success: reports.every(({ success }) => success),
   };
   return { report, notes: reports.length === 0 ? 'npm test already runs all quick tests of these packages in full.' : '' };
-}
-
-/** Sorts the list of tooling/vitest/cpu-time.ts into a file, and returns its first lines. */
-function keepCpuList(list) {
-  if (!existsSync(list)) return '';
-  const lines = readFileSync(list, 'utf8')
-    .replaceAll(`${root.replaceAll('\\', '/')}/`, '')
-    .trimEnd()
-    .split('\n');
-  lines.sort((a, b) => Number.parseFloat(b) - Number.parseFloat(a));
-  rmSync(list);
-  writeFileSync(join(cacheFolder, 'cpu-per-file.tsv'), `${lines.join('\n')}\n`);
-  return ['Most seconds of CPU (all files are in .cache/cpu-per-file.tsv):', ...lines.slice(0, 10)].join('\n');
 }
 
 /** A quick run has fewer seeds and cases, and no tests with the tag `large`. Whoever names a tier, a test or a file gets all of it. */
