@@ -35,15 +35,15 @@ export const software = {
   clickhouse: () => own('QUORATE_TEST_CLICKHOUSE') ?? debianClickHouse(),
   patroniPython: () => interpreter(databaseUser),
   postgres: () => own('QUORATE_TEST_POSTGRES') ?? systemPostgres(),
-  kubeApiserver: () => condaProgram('kube-apiserver', 'QUORATE_TEST_KUBE_APISERVER', '--no-deps', 'kubernetes-server=1.34.3'),
+  kubeApiserver: () => condaProgram('kube-apiserver', 'QUORATE_TEST_KUBE_APISERVER', '--no-deps kubernetes-server=1.34.3'),
   consul: () => condaProgram('consul', 'QUORATE_TEST_CONSUL', 'consul=1.7.3'),
   consulGo: () => goProgram('consul-go', '.', 'consul-go'),
   npmConsul: () => npmPackages('npm-consul'),
   pyConsul: () => pythonPackages('py-consul', interpreter({})),
   // Debian builds Prometheus without the discovery through Consul.
   prometheus: () => condaProgram('prometheus', 'QUORATE_TEST_PROMETHEUS', 'prometheus=2.34.0'),
-  haproxy: () => own('QUORATE_TEST_HAPROXY') ?? systemHaproxy(),
-  redis: () => own('QUORATE_TEST_REDIS') ?? systemRedis(),
+  haproxy: () => systemProgram('haproxy', 'QUORATE_TEST_HAPROXY', 'HAProxy'),
+  redis: () => systemProgram('redis-server', 'QUORATE_TEST_REDIS', 'Redis 7 or newer'),
   valkey: () => condaProgram('valkey-server', 'QUORATE_TEST_VALKEY', 'valkey-server=9.1.0'),
   ioredis: () => npmPackages('ioredis'),
   nodeRedis: () => npmPackages('node-redis'),
@@ -60,7 +60,7 @@ export const software = {
   node24: () => own('QUORATE_TEST_NODE24') ?? node('24.16.0'),
   // The binding of RocksDB declares ^22.18.0 || >=24.
   nodeForRocksdb: () => (Number.parseInt(process.versions.node, 10) >= 24 ? process.execPath : software.node24()),
-  nodeForWindows: () => own('QUORATE_TEST_NODE_EXE') ?? nodeForWindows('22.22.2'),
+  nodeForWindows: () => condaProgram('node-for-windows', 'QUORATE_TEST_NODE_EXE', '--platform=win-64 nodejs=22.22.2', 'node.exe'),
   addonsForWindows,
   bun: () => own('QUORATE_TEST_BUN') ?? npmProgram('bun', '1.5.0'),
   deno: () => own('QUORATE_TEST_DENO') ?? npmProgram('deno', '2.9.6'),
@@ -97,20 +97,7 @@ function pythonPackages(name, python) {
   return install(name, {
     source: name,
     steps: (to) => [
-      [
-        'python3',
-        '-m',
-        'pip',
-        '--python',
-        python,
-        'install',
-        '--no-deps',
-
-        '--target',
-        to,
-        '-r',
-        'requirements.txt',
-      ],
+      ['python3', '-m', 'pip', '--python', python, 'install', '--no-deps', '--target', to, '-r', 'requirements.txt'],
     ],
     advice: 'install Python 3.11 or newer with pip.',
   });
@@ -185,53 +172,26 @@ function systemPostgres() {
   );
 }
 
-function systemHaproxy() {
+function systemProgram(name, variable, title) {
   const folders = [...(process.env.PATH ?? '').split(delimiter), '/usr/sbin'];
-  const found = folders.find((folder) => existsSync(join(folder, 'haproxy')));
-  if (found === undefined)
-    throw new Problem('haproxy is not on the PATH.', 'install HAProxy, or set QUORATE_TEST_HAPROXY to it.');
-  return resolve(found, 'haproxy');
-}
-
-function systemRedis() {
-  const found = (process.env.PATH ?? '').split(delimiter).find((folder) => existsSync(join(folder, 'redis-server')));
-  if (found === undefined)
-    throw new Problem('redis-server is not on the PATH.', 'install Redis 7 or newer, or set QUORATE_TEST_REDIS to it.');
-  return resolve(found, 'redis-server');
+  const found = own(variable) ?? folders.map((folder) => resolve(folder, name)).find((path) => existsSync(path));
+  if (found === undefined) throw new Problem(`${name} is not on the PATH.`, `install ${title}, or set ${variable} to it.`);
+  return found;
 }
 
 /** The program that `variable` names, and otherwise conda-forge's. `wanted` are the package and further arguments of micromamba. */
-async function condaProgram(name, variable, ...wanted) {
-  const given = own(variable);
-  if (given !== undefined) return given;
-  const directory = await install(name, {
-    steps: (to) => [
-      ['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), '--override-channels', '--channel=conda-forge', ...wanted],
-    ],
-    advice: `install micromamba, or set ${variable} to a ${name} of your own.`,
-  });
-  return join(directory, 'env', 'bin', name);
+async function condaProgram(name, variable, wanted, program = `bin/${name}`) {
+  const flags = ['--override-channels', '--channel=conda-forge', ...wanted.split(' ')];
+  const steps = (to) => [['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), ...flags]];
+  const advice = `install micromamba, or set ${variable} to a ${name} of your own.`;
+  return own(variable) ?? join(await install(name, { steps, advice }), 'env', program);
 }
 
 /** The running Node if it has the same major version, and otherwise conda-forge's build. */
-async function node(version) {
+function node(version) {
   const [major] = version.split('.');
-  if (process.versions.node.startsWith(`${major}.`)) return process.execPath;
-  const wanted = ['--override-channels', '--channel=conda-forge', `nodejs=${version}`];
-  const directory = await install(`node${major}`, {
-    steps: (to) => [['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), ...wanted]],
-    advice: `install micromamba, or set QUORATE_TEST_NODE${major} to a Node ${major} of your own.`,
-  });
-  return join(directory, 'env', 'bin', 'node');
-}
-
-async function nodeForWindows(version) {
-  const wanted = ['--platform=win-64', '--override-channels', '--channel=conda-forge', `nodejs=${version}`];
-  const directory = await install('node-for-windows', {
-    steps: (to) => [['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), ...wanted]],
-    advice: 'install micromamba, or set QUORATE_TEST_NODE_EXE to a node.exe of your own.',
-  });
-  return join(directory, 'env', 'node.exe');
+  if (process.versions.node.startsWith(`${major}.`)) return Promise.resolve(process.execPath);
+  return condaProgram(`node${major}`, `QUORATE_TEST_NODE${major}`, `nodejs=${version}`, 'bin/node');
 }
 
 /** A folder with the Windows builds of the addons that the packages and their quick tests load, at the versions of the lockfile. */

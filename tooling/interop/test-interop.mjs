@@ -14,11 +14,12 @@ import process from 'node:process';
 import { readPlan } from './plan.mjs';
 import { resultPage, withTable } from './results.mjs';
 import { installClient, runClient } from './run-client.mjs';
+import { inParallel } from '../pack-check/child.mjs';
 import { compile } from '../setup/compile.mjs';
 import { prepare } from '../setup/prepare.mjs';
 import { runMain } from '../setup/problem.mjs';
 import { say } from '../setup/progress.mjs';
-import { root } from '../setup/repository.mjs';
+import { clustersAtATime, root } from '../setup/repository.mjs';
 import { totalLine } from '../setup/testing/test-reports.mjs';
 
 await runMain(async () => {
@@ -30,13 +31,7 @@ await runMain(async () => {
   await prepare();
   await compile(['apps/health', 'apps/kv', 'apps/lock', 'apps/table']);
   say('running clients');
-  const results = [];
-  // Two at a time, because they spend much of their time waiting for leases and elections.
-  const waiting = runs.entries();
-  const work = async () => {
-    for (const [at, run] of waiting) results[at] = await runClient(run, installed[at]);
-  };
-  await Promise.all([work(), work()]);
+  const results = await inParallel([...runs.entries()], clustersAtATime, ([i, run]) => runClient(run, installed[i]));
   for (const service of tables) {
     const page = join(root, resultPage(service));
     const rows = results.filter((result) => result.title !== undefined && result.service === service);

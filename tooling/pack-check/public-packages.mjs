@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { byName } from './expected-files.mjs';
+import { workspaceFolders } from '../setup/repository.mjs';
 
 /**
  * The packages that a release publishes: all that are not private, in the order of their folders.
@@ -13,16 +13,7 @@ export function publicPackages(root) {
 
 /** All packages of the workspace. */
 export function workspacePackages(root) {
-  const found = [];
-  for (const area of ['packages', 'apps', 'tests', 'tests/support', 'tooling']) {
-    if (!existsSync(join(root, area))) continue;
-    for (const name of readdirSync(join(root, area)).toSorted(byName)) {
-      const folder = `${area}/${name}`;
-      if (!existsSync(join(root, folder, 'package.json'))) continue;
-      found.push({ folder, manifest: readManifest(join(root, folder)) });
-    }
-  }
-  return found;
+  return workspaceFolders(root).map((folder) => ({ folder, manifest: readManifest(join(root, folder)) }));
 }
 
 /** The names that users can import from a package: its own name and its subpaths, without the manifest. */

@@ -1,4 +1,5 @@
 import { readFileSync, readdirSync, existsSync } from 'node:fs';
+import os from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -8,18 +9,21 @@ export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 /** The folder for generated files that are kept between runs and ignored by git. */
 export const cacheFolder = join(root, '.cache');
 
+/** How many tests with clusters of processes run at once. Each gets two cores, but they wait so much that any machine sustains two. */
+export const clustersAtATime = Math.max(2, (os.availableParallelism?.() ?? 0) >> 1);
+
 /** Reads a JSON file below the root. */
 export function readJson(...path) {
   return JSON.parse(readFileSync(join(root, ...path), 'utf8'));
 }
 
 /** All folders of the workspace that contain a package, in a fixed order. */
-export function workspaceFolders() {
+export function workspaceFolders(tree = root) {
   const folders = [];
   for (const area of ['packages', 'apps', 'tests', 'tests/support', 'tooling']) {
-    if (!existsSync(join(root, area))) continue;
-    for (const name of readdirSync(join(root, area)).toSorted()) {
-      if (existsSync(join(root, area, name, 'package.json'))) folders.push(`${area}/${name}`);
+    if (!existsSync(join(tree, area))) continue;
+    for (const name of readdirSync(join(tree, area)).toSorted()) {
+      if (existsSync(join(tree, area, name, 'package.json'))) folders.push(`${area}/${name}`);
     }
   }
   return folders;

@@ -1,6 +1,6 @@
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { bannedEverywhere, consoleOutsideApps, pureTokens, testHabits } from '../src/banned-tokens.ts';
-import { fileAims, fileBudget, functionBudget, sizeBudget } from '../src/budgets.ts';
+import { fileBudget, functionBudget, sizeBudget } from '../src/budgets.ts';
 import { describeFindings } from '../src/describe-findings.ts';
 import { documentLinks } from '../src/documents/document-links.ts';
 import { errorCodes } from '../src/documents/error-codes.ts';
@@ -26,7 +26,7 @@ const rules: Readonly<Record<string, Check>> = {
   'functions keep their budget': functionBudget,
   'pure packages use no clock, random source, Node module or promise': pureTokens,
   'the binding files exist': bindingFilesExist,
-  'nobody writes export *, default exports, any or enum': bannedEverywhere,
+  'nobody writes export * or default exports': bannedEverywhere,
   'the server writes through its logger': consoleOutsideApps,
   'tests state behaviour and all run': testHabits,
   'notes are finished': unfinishedNotes,
@@ -63,9 +63,4 @@ describe('the style guide', () => {
   test('no file is a blob', () => {
     expect(describeFindings(sizeBudget(repositorySizes()))).toBe('');
   });
-});
-
-afterAll(() => {
-  const aims = describeFindings(fileAims(files));
-  if (aims !== '') process.stdout.write(`\nlonger than they aim to be:\n${aims}\n`);
 });

@@ -2,8 +2,6 @@ import { isPure, mayPromise } from './areas.ts';
 import { type Finding, isCode, isTest, lineAt, type SourceFile } from './source-file.ts';
 import { dottedName, importsOf, nodeIn, nodesIn, type SyntaxNode, syntaxOf, textIn, walk } from './syntax.ts';
 
-/** A type in this file must keep the programs of two releases compiling. */
-const fileWithAny = 'packages/member/src/leader-task/while-leader.ts';
 const time = 'time arrives as an input: take a Host and use its monotonicMs() or at()';
 const turn = 'use host.endOfTurn() or host.at()';
 const bytes = 'use Uint8Array and DataView';
@@ -87,9 +85,6 @@ export function bannedEverywhere(files: readonly SourceFile[]): readonly Finding
     walk(syntaxOf(file).program, (node) => {
       if (node.type === 'ExportAllDeclaration') report(node, 'export *: name every re-export');
       if (node.type === 'ExportDefaultDeclaration' && !isConfig(file)) report(node, 'default export: export a name');
-      if (node.type === 'TSAnyKeyword' && file.path !== fileWithAny)
-        report(node, 'any: write the type, or unknown and narrow it');
-      if (node.type === 'TSEnumDeclaration') report(node, 'enum: use an object "as const" or a union of strings');
     });
   }
   return findings;

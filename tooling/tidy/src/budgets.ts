@@ -1,8 +1,6 @@
 import { type Finding, isCode, isTest, lineAt, type SourceFile } from './source-file.ts';
 import { dottedName, nodeIn, type SyntaxNode, syntaxOf, textIn, walk } from './syntax.ts';
 
-/** The intended maximum length of a file. Longer files are reported, but do not fail the check. */
-export const fileAimLines = 300;
 /** The length above which a file must be split. */
 export const fileLimitLines = 400;
 /** The length above which a function must be split. */
@@ -14,16 +12,11 @@ const functionTypes = new Set(['FunctionDeclaration', 'FunctionExpression', 'Arr
 
 /** Finds files above the hard limit. Lines with only a comment do not count. */
 export function fileBudget(files: readonly SourceFile[]): readonly Finding[] {
-  return filesOver(
-    files,
-    fileLimitLines,
-    (lines) => `${lines} lines without comments (limit ${fileLimitLines}): split it by idea, one exported idea per file`,
-  );
-}
-
-/** Lists files that are allowed, but longer than intended. */
-export function fileAims(files: readonly SourceFile[]): readonly Finding[] {
-  return filesOver(files, fileAimLines, (lines) => `${lines} lines without comments (aim ${fileAimLines})`);
+  return files.filter(isCode).flatMap((file) => {
+    const lines = countWithout(commentLines(file), 1, file.text.trimEnd().split('\n').length);
+    const message = `${lines} lines without comments (limit ${fileLimitLines}): split it by idea, one exported idea per file`;
+    return lines > fileLimitLines ? [{ path: file.path, line: 1, message }] : [];
+  });
 }
 
 /** Finds functions above the limit. The callbacks of `describe` in tests do not count as functions. */
@@ -52,15 +45,6 @@ export function sizeBudget(sizes: readonly { readonly path: string; readonly byt
     line: 1,
     message: `${bytes} bytes (limit ${fileLimitBytes}): generate it, or keep it elsewhere`,
   }));
-}
-
-function filesOver(files: readonly SourceFile[], limit: number, describe: (lines: number) => string): readonly Finding[] {
-  const findings: Finding[] = [];
-  for (const file of files.filter(isCode)) {
-    const lines = countWithout(commentLines(file), 1, file.text.trimEnd().split('\n').length);
-    if (lines > limit) findings.push({ path: file.path, line: 1, message: describe(lines) });
-  }
-  return findings;
 }
 
 /** The numbers of the lines that contain only a comment. */

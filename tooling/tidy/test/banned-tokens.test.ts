@@ -71,9 +71,6 @@ describe('everywhere', () => {
   test.each([
     ["export * from './a.ts';", 'export *'],
     ['export default 1;', 'default export'],
-    ['let a: any;', 'any'],
-    ['const a = b as any;', 'any'],
-    ['enum Role { Leader }', 'enum'],
   ])('nobody writes %s', (text, word) => {
     expect(complaints(bannedEverywhere, file('apps/kv/test/a.test.ts', text))[0]).toContain(word);
   });

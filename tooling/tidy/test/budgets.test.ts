@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fileAims, fileBudget, functionBudget, sizeBudget } from '../src/budgets.ts';
+import { fileBudget, functionBudget, sizeBudget } from '../src/budgets.ts';
 import { complaints, file } from './sample.ts';
 
 const statements = (count: number): string => Array.from({ length: count }, (_, n) => `export const a${n} = ${n};\n`).join('');
@@ -18,10 +18,6 @@ describe('the budget of files', () => {
 
   test('counts a line that holds code beside its comment', () => {
     expect(complaints(fileBudget, file('packages/a/src/a.ts', 'call(); // why\n'.repeat(401)))).toHaveLength(1);
-  });
-
-  test('aims for 300 lines without failing', () => {
-    expect(complaints(fileAims, file('packages/a/src/a.ts', statements(301)))[0]).toContain('aim 300');
   });
 });
 
