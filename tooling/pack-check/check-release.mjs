@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { tryBundles } from './bundles.mjs';
 import { installConsumers, tryConsumers } from './consumers.mjs';
-import { inspectTarball } from './inspect-tarball.mjs';
+import { documentProblems, inspectTarball } from './inspect-tarball.mjs';
 import { tryJest } from './jest-recipes.mjs';
 import { writeLocalTarballs } from './local-tarballs.mjs';
 import { tryGitUrl, tryOnePackage } from './one-package.mjs';
@@ -18,10 +18,13 @@ import { tryWindowsStory } from './windows-story.mjs';
  * Runs all checks before a release, for the public packages of a tree. `directory` is an empty folder outside the tree.
  *
  * @param {string} root
- * @param {string} place
+ * @param {string} directory
+ * @param {readonly string[]} [pages] selects the checks that read these pages
  * @returns {Promise<{ title: string, problems: readonly string[], files?: readonly string[], note?: string | undefined }[]>}
  */
-export async function checkRelease(root, directory) {
+export async function checkRelease(root, directory, pages) {
+  if (pages !== undefined)
+    return (await checkTarballs(root, directory, (within) => tryPages(within, pages), pages)).map(withProblemList);
   // These run in parallel, because they are independent and most of their steps use one core.
   const parts = [checkTarballs(root, directory, tryWithNpm)];
   if (hasBundle(root)) parts.push(tryGitUrl(root, join(directory, 'git URL')));
@@ -33,15 +36,6 @@ export async function checkOffline(root, directory) {
   return (await checkTarballs(root, directory, () => [])).map(withProblemList);
 }
 
-/** Packs, and follows only the tutorial and the complete loop. */
-export async function checkWalkthroughs(root, directory) {
-  const [stage, tarballs] = [join(directory, 'stage'), join(directory, 'unchecked-tarballs')];
-  const problem = (await stageRelease(root, stage)) ?? (await packAll(stage, tarballs));
-  if (problem !== undefined) return [{ title: 'builds and packs', problems: [problem] }];
-  writeLocalTarballs({ tarballs, packages: publicPackages(root) }, join(directory, 'packed'));
-  return (await tryWalkthroughs({ root, stage, directory })).map(withProblemList);
-}
-
 function withProblemList({ problem, ...result }) {
   return { problems: problem === undefined ? [] : [problem], ...result };
 }
@@ -51,10 +45,11 @@ function hasBundle(root) {
   return readManifest(root).private !== true;
 }
 
-async function checkTarballs(root, directory, laterChecks) {
+async function checkTarballs(root, directory, laterChecks, pages) {
   const stage = join(directory, 'stage');
   const tarballs = join(directory, 'tarballs');
   const packages = publicPackages(root);
+  const chosen = packages.filter(({ folder }) => pages?.some((page) => page.startsWith(`${folder}/`)) ?? true);
   const results = [];
   // The later checks have no meaning if one of these steps failed.
   const step = async (title, work) => {
@@ -64,26 +59,37 @@ async function checkTarballs(root, directory, laterChecks) {
     results.push({ title, note, problem });
     return problem === undefined;
   };
-  if (!(await step('builds from an empty dist', stageRelease(root, stage)))) return results;
+  if (!(await step('builds from an empty dist', stageRelease(root, stage, pages && ['--noCheck'])))) return results;
   if (!(await step(`packs ${packages.length} packages`, packAll(stage, tarballs)))) return results;
-  if (hasBundle(root) && !(await step('packs the bundle', packBundle(stage, tarballs)))) return results;
-  for (const { folder, manifest } of packages) {
+  if (hasBundle(root) && (pages?.some((page) => !page.includes('/')) ?? true)) {
+    if (!(await step('packs the bundle', packBundle(stage, tarballs)))) return results;
+    results.push({ title: 'the documents of the bundle', problems: documentProblems(tarballOf(tarballs, readManifest(stage))) });
+  }
+  for (const { folder, manifest } of chosen) {
     const { packed, problems } = await inspectTarball(stage, folder, tarballOf(tarballs, manifest));
     results.push({ title: `${manifest.name} ${manifest.version}`, note: `${packed.length} files`, files: packed, problems });
   }
   const within = (name) => ({ root, stage, tarballs, packages, directory: join(directory, name) });
-  if (!(await step('installs into empty consumers', installConsumers(within('consumers'))))) return results;
-  results.push(...(await tryConsumers(within('consumers'))));
+  if (chosen.length > 0) {
+    if (!(await step('installs into empty consumers', installConsumers(within('consumers'))))) return results;
+    results.push(...(await tryConsumers({ ...within('consumers'), packages: chosen })));
+  }
   return hasBundle(root) ? [...results, ...(await laterChecks(within))] : results;
+}
+
+async function tryPages(within, pages) {
+  const setup = within('member');
+  writeLocalTarballs(setup, join(setup.directory, 'packed'));
+  const ofJest = (pages?.includes('docs/guides/testing.md') ?? true) ? await tryJest(setup) : [];
+  return [...ofJest, ...(await tryWalkthroughs(setup, pages))];
 }
 
 async function tryWithNpm(within) {
   const installWithNpm = async () => [
     ...(await tryOnePackage(within('npm'))),
+    ...(await tryPages(within)),
     ...(await trySmallMember(within('member'))),
     ...(await tryPackageManagers(within('member'))),
-    ...(await tryJest(within('member'))),
-    ...(await tryWalkthroughs(within('member'))),
   ];
   const others = async () => [
     ...(await tryTwoReleases(within('registry'))),

@@ -16,7 +16,7 @@ const siteFiles = ['index.html', 'page.css', 'page.js', 'third-party.txt', 'work
 export async function inspectTarball(stage, folder, tarball) {
   const expected = expectedFiles(filesBelow(join(stage, folder, 'src')), listed(join(stage, folder)));
   const packed = filesInside(tarball);
-  const problems = [...compareFiles(packed, expected), ...linkProblems(tarball, packed)];
+  const problems = [...compareFiles(packed, expected), ...documentProblems(tarball, packed)];
   const { messages, pkg } = await publint({ pack: { tarball: new Uint8Array(readFileSync(tarball)).buffer }, strict: true });
   for (const message of messages.filter(({ type }) => type === 'error'))
     problems.push(`publint: ${formatMessage(message, pkg, { color: false })}`);
@@ -24,12 +24,13 @@ export async function inspectTarball(stage, folder, tarball) {
   return { packed, problems };
 }
 
-/** The links in a tarball's documents that lead nowhere once it is installed. */
-export function linkProblems(tarball, packed = filesInside(tarball)) {
+/** What is wrong in a tarball's documents once it is published. */
+export function documentProblems(tarball, packed = filesInside(tarball)) {
   return packed
     .filter((file) => /^[^/]+\.md$/.test(file))
     .flatMap((file) => {
       const text = readTarball(tarball, ['-xO', `package/${file}`]);
+      if (text.includes('on npm yet')) return [`${file} says that the package is not on npm`];
       return brokenLinks(text, packed).map((target) => `${file} links to ${target}, which is not packed`);
     });
 }

@@ -2,11 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { pathToFileURL } from 'node:url';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { exportsOf } from '@quorate/setup/one-package.mjs';
 import { runChild } from './child.mjs';
-import { linkProblems } from './inspect-tarball.mjs';
 import { publicPackages, readManifest } from './public-packages.mjs';
 import { tarballOf } from './tarballs.mjs';
 
@@ -31,7 +29,6 @@ export async function tryOnePackage({ stage, tarballs, directory }) {
   const commands = [version, view, ['quorate-bench', '--', ...measure, ...briefly]];
   return [
     { title: `${manifest.name} exports every package`, problem: exportsProblem(manifest, exportsOf(stage, folders)) },
-    { title: `${manifest.name} has no broken links`, problem: linkProblems(tarball).join('\n') || undefined },
     { title: `${manifest.name} from its tarball, with npm alone`, problem: await tryInstalled(directory, tarball, commands) },
   ];
 }
@@ -63,7 +60,7 @@ async function tryInstalled(cwd, source, commands) {
   mkdirSync(cwd, { recursive: true });
   writeFileSync(join(cwd, 'package.json'), '{ "private": true }\n');
   for (const args of [
-    ['install', '--no-audit', '--no-fund', '--allow-git=root', source],
+    ['install', '--no-audit', '--no-fund', '--prefer-offline', '--allow-git=root', source],
     ...commands.map((command) => ['exec', '--offline', ...command]),
   ]) {
     const { problem } = await npm(args, cwd);

@@ -4,33 +4,30 @@ import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { runChild } from './child.mjs';
 import { typeScriptSettings } from './consumer-programs.mjs';
-import { writeLocalTarballs } from './local-tarballs.mjs';
 import { filesBelow, readManifest, writeJson } from './public-packages.mjs';
 
 const parts = ['member', 'host', 'raft', 'transport-tcp', 'storage-file'];
-const maxBytes = 10_000_000;
 const limitMs = 300_000;
 
 /**
- * Installs a member with Raft, TCP and files with npm, from the folder that "npm run pack:folder" makes. Bounds its size, and runs it
+ * Installs a member with Raft, TCP and files with npm, from the folder `packed` of `directory`. Measures its size, and runs it
  * with several copies of `@quorate/interface`.
  *
- * @param {{ root: string, stage: string, tarballs: string, directory: string, packages: readonly { manifest: any }[] }} setup
+ * @param {{ root: string, stage: string, directory: string }} setup
  * @returns {Promise<{ title: string, problem?: string | undefined, note?: string }[]>}
  */
-export async function trySmallMember({ root, stage, tarballs, directory, packages }) {
+export async function trySmallMember({ root, stage, directory }) {
   const project = join(directory, 'project');
-  writeLocalTarballs({ tarballs, packages }, join(directory, 'packed'));
   mkdirSync(project);
   writeJson(join(project, 'package.json'), { private: true, type: 'module' });
-  const title = `a member with Raft, TCP and files installs in at most ${megabytes(maxBytes)}`;
+  const title = 'a member with Raft, TCP and files installs without the packages of other parts';
   const args = ['install', '--no-audit', '--no-fund', '--prefer-offline', ...parts.map((name) => `../packed/${name}.tgz`)];
   const { problem } = await runChild('npm', args, { cwd: project, limitMs });
   if (problem !== undefined) return [{ title, problem }];
   const modules = join(project, 'node_modules');
   const bytes = filesBelow(modules).reduce((sum, file) => sum + statSync(join(modules, file)).size, 0);
-  const tooLarge = 'see what has grown with "npm run release:dry -- --keep" and du';
-  const size = { title, note: megabytes(bytes), problem: bytes > maxBytes ? tooLarge : undefined };
+  const others = readdirSync(join(modules, '@quorate')).filter((name) => /paxos|zab|zeromq|rocksdb|server|simulator/u.test(name));
+  const size = { title, note: `${(bytes / 1e6).toFixed(1)} MB`, problem: others.join(', ') || undefined };
   duplicateInterface(join(modules, '@quorate'));
   return [size, { title: 'it runs with a copy of interface for each package', problem: await runCluster(root, stage, project) }];
 }
@@ -53,10 +50,6 @@ async function runCluster(root, stage, project) {
   const { freePorts } = await import(pathToFileURL(join(stage, 'apps/bench/dist/systems/processes/free-ports.js')).href);
   const tsc = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
   return (await node(tsc, '-p', '.', '--pretty', 'false')) ?? node('out/main.js', ...(await freePorts(3)).map(String));
-}
-
-function megabytes(bytes) {
-  return `${(bytes / 1e6).toFixed(1)} MB`;
 }
 
 /** Three members that write, restart from their files, and fail with an error of their own copy of the interface. */

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
+import { compilerEnvironment } from '../setup/compiler-environment.mjs';
 import { copyLink } from '../setup/copy-link.mjs';
 import { runChild } from './child.mjs';
 import { publicPackages, workspacePackages } from './public-packages.mjs';
@@ -23,8 +24,9 @@ const leftOut = new Set(['dist', 'node_modules', 'test', 'bench', '.turbo', '.ca
  *
  * @param {string} root
  * @param {string} stage
+ * @param {readonly string[]} flags further arguments for the compiler
  */
-export async function stageRelease(root, stage) {
+export async function stageRelease(root, stage, flags = []) {
   mkdirSync(stage, { recursive: true });
   for (const file of rootFiles)
     if (existsSync(join(root, file))) cpSync(join(root, file), join(stage, file), { recursive: true });
@@ -40,13 +42,17 @@ export async function stageRelease(root, stage) {
       if (!leftOut.has(name)) cpSync(join(root, folder, name), join(stage, folder, name), { recursive: true });
     if (existsSync(join(root, folder, 'node_modules'))) copyDependencies(root, stage, join(folder, 'node_modules'));
   }
-  return buildStage(stage, folders);
+  return buildStage(stage, folders, flags);
 }
 
 /** Compiles packages of a stage, and bundles their pages. Returns the problem, if there is one. */
-export async function buildStage(stage, folders) {
+export async function buildStage(stage, folders, flags = []) {
   const tsc = join(stage, 'node_modules', 'typescript', 'bin', 'tsc');
-  const { problem } = await runChild(process.execPath, [tsc, '-b', ...folders], { cwd: stage, limitMs: 300_000 });
+  const { problem } = await runChild(process.execPath, [tsc, '-b', ...flags, ...folders], {
+    cwd: stage,
+    env: compilerEnvironment(),
+    limitMs: 300_000,
+  });
   if (problem !== undefined) return problem;
   const vite = join(stage, 'node_modules', 'vite', 'bin', 'vite.js');
   for (const cwd of folders.map((folder) => join(stage, folder)).filter((folder) => existsSync(join(folder, 'vite.config.ts')))) {

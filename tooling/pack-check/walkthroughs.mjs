@@ -8,6 +8,10 @@ import { pageSteps } from './page-steps.mjs';
 const limitMs = 300_000;
 const printedPort = /\b[78]00\d\b/gu;
 const endOfStep = '--- end of step ---';
+const walkthroughs = [
+  { name: 'tutorial', path: 'docs/tutorial.md' },
+  { name: 'loop', path: 'packages/raft/README.md', heading: '\n### A complete loop\n' },
+];
 
 /**
  * Follows the tutorial and the complete loop of Raft's README as printed, but on free ports. `directory` has the folder `packed`.
@@ -15,15 +19,12 @@ const endOfStep = '--- end of step ---';
  * @param {{ root: string, stage: string, directory: string }} setup
  * @returns {Promise<{ title: string, problem: string | undefined, note: string }[]>}
  */
-export async function tryWalkthroughs({ root, stage, directory }) {
+export async function tryWalkthroughs({ root, stage, directory }, pages) {
   const { freePorts } = await import(pathToFileURL(join(stage, 'apps/bench/dist/systems/processes/free-ports.js')).href);
-  const read = (path) => readFileSync(join(root, path), 'utf8');
-  const pages = {
-    tutorial: read('docs/tutorial.md'),
-    loop: read('packages/raft/README.md').split('\n### A complete loop\n')[1],
-  };
+  const chosen = walkthroughs.filter(({ path }) => pages?.includes(path) ?? true);
   return Promise.all(
-    Object.entries(pages).map(async ([name, page]) => {
+    chosen.map(async ({ name, path, heading }) => {
+      const page = readFileSync(join(root, path), 'utf8').split(heading).at(-1);
       const started = performance.now();
       const printed = [...new Set(page.match(printedPort))];
       const free = await freePorts(printed.length);

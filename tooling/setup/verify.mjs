@@ -1,10 +1,10 @@
-// npm run verify: the checks and all tiers of CI, for the packages that a change affects.
+// npm run verify: the checks and tests of CI that a change affects.
 //   npm run verify                       what differs from main, committed or not
 //   npm run verify -- --since HEAD~3     what differs from that commit
 import process from 'node:process';
 import { Problem, runMain } from './problem.mjs';
 import { say } from './progress.mjs';
-import { affectedFolders, changedFiles, stepsFor } from './testing/affected.mjs';
+import { changedFiles, stepsFor } from './testing/affected.mjs';
 import { runSteps } from './testing/run-steps.mjs';
 
 await runMain(() => {
@@ -13,7 +13,7 @@ await runMain(() => {
   if (base === undefined) throw new Problem(`"${words}" is not understood.`, 'give --since COMMIT, or nothing.');
   const files = changedFiles(base);
   if (files.length === 0) throw new Problem(`Nothing differs from ${base}.`, 'name an earlier commit with --since.');
-  const folders = affectedFolders(files);
-  say(`affected since ${base}: ${folders.join(', ') || 'no package'}`);
-  return runSteps(stepsFor(folders));
+  const steps = stepsFor(files);
+  for (const { name, args } of steps) say(`selected ${name}: ${args.join(' ') || 'all'}`);
+  return runSteps(steps);
 });

@@ -1,31 +1,21 @@
 import { expect, test } from 'vitest';
-import { workspaceFolders } from '../repository.mjs';
-import { affectedFolders, stepsFor } from '../testing/affected.mjs';
-import { checks } from '../testing/run-checks.mjs';
+import { stepsFor } from '../testing/affected.mjs';
 
-const commands = (...folders: string[]): string[] => stepsFor(folders).map(({ script, args }) => [script, ...args].join(' '));
-
-test('a change affects its package and what depends on that, however indirectly', () => {
-  const folders = affectedFolders(['packages/quorum/src/index.ts']);
-  expect(folders).toEqual(expect.arrayContaining(['packages/quorum', 'packages/raft', 'apps/kv', 'tests/integration']));
-  expect(folders).not.toContain('packages/interface');
-});
-
-test.each(['kv', 'lock', 'health', 'table'])('a change of %s affects the tests that start it, and no library', (service) => {
-  const folders = affectedFolders([`apps/${service}/src/main.ts`]);
-  expect(folders).toEqual(expect.arrayContaining(['tests/integration', 'tests/interop']));
-  expect(folders).not.toContain('packages/raft');
-});
-
-test('a page affects the tests that read it, and a shared setting affects all', () => {
-  const folders = affectedFolders(['docs/start.md']);
-  expect(folders).toContain('tests/integration');
-  expect(folders).not.toContain('packages/raft');
-  expect(affectedFolders(['tsconfig.base.json'])).toEqual(workspaceFolders());
-});
-
-test('a service gets its clients and all checks, and a test folder neither clients nor packing', () => {
-  const ofService = commands('apps/lock').join(' ').split(' ');
-  expect(ofService).toEqual(expect.arrayContaining(['--mode=all', '--service=lock', ...checks.map(({ name }) => name)]));
-  expect(commands('tests/runtimes').join(' ')).not.toMatch(/interop|pack-check/u);
+test.each([
+  ['packages/quorum/src/index.ts', 'packages/raft/ apps/kv/ tests/integration/ lint compat packing', /packages\/interface/u],
+  ['apps/lock/src/main.ts', 'tests/integration/ tests/interop/ kazoo compat packing', /packages\/raft\/ |jetcd/u],
+  ['tsconfig.base.json', 'packages/interface/ tooling/tidy/ jetcd kazoo compat packing', /\.ts \S+\.test\.ts/u],
+  ['packages/raft/README.md', 'format tidy named-scripts packing packages/raft/README.md', /\/ |lint|compat|clients|manual/u],
+  ['README.md', 'published-matrix under-faults packing', /\/ |causes|compat|clients/u],
+  ['apps/kv/README.md', '--clients=oracle', /\/ |jetcd/u],
+  ['docs/guides/spaces.md', 'documented.test manual.full under-faults', /\/ |packing/u],
+  ['docs/guides/playground.webp', 'playground.full', /\/ |manual|packing/u],
+  ['docs/images/report.png', 'tidy', /test|packing/u],
+  ['packages/quorum/test/tally.test.ts', 'lint tally.test turbo-inputs', /\/ |raft|compat|packing/u],
+  ['apps/sim/test/fixtures/throwing-worker.mjs', 'program.full', /\/ |seeds|packing/u],
+  ['packages/raft/test/golden/diagrams.txt', 'tidy packages/raft/', /apps\/kv|packing/u],
+])('a change of %s selects %s', (file, wanted, unwanted) => {
+  const selected = stepsFor([file]).map(({ name, args }) => `${name} ${args.join(' ')} `);
+  for (const part of wanted.split(' ')) expect(selected.join('')).toContain(part);
+  expect(selected.join('')).not.toMatch(unwanted);
 });

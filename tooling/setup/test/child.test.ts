@@ -32,10 +32,10 @@ test.skipIf(lacks.signals).each([
   const parent = spawn(process.execPath, ['--input-type=module', '-e', program], { stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
   parent.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-  await vi.waitFor(() => expect(output).toContain('\n'), { timeout: 10_000 });
+  await vi.waitFor(() => expect(output).toContain('\n'));
   parent.kill(signal);
   expect(await once(parent, 'exit')).toEqual([code, null]);
-  await vi.waitFor(() => expect(isAlive(Number(output))).toBe(false), { timeout: 10_000 });
+  await vi.waitFor(() => expect(isAlive(Number(output))).toBe(false));
   expect(output).not.toContain('went on');
 });
 

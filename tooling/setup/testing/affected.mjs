@@ -1,14 +1,26 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { services } from '../../interop/plan.mjs';
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { clients, serviceOf } from '../../interop/plan.mjs';
+import { testFiles } from '../../interop/run-client.mjs';
 import { Problem } from '../problem.mjs';
 import { packageOf, readJson, root, withDependents, workspaceFolders } from '../repository.mjs';
+import { withReaders } from './readers.mjs';
 
-const lines = (text) => text.split('\n').filter((line) => line !== '');
+const git = (command, ...args) =>
+  execFileSync('git', [command, '-z', ...args], { cwd: root, encoding: 'utf8', stdio: 'pipe' })
+    .split('\0')
+    .slice(0, -1);
+const isDocument = (file) => /\.md$|^docs\//u.test(file) && !/\/(?:test|fixtures)\//u.test(file);
+const isTestCode = (file) => /(?:\/test\/.+|^tests\/support\/[^/]+)\.(?:ts|mjs)$/u.test(file);
+const isPublic = (folder) => folder !== undefined && readJson(folder, 'package.json').private !== true;
+/** These tests read all others. */
+const testsOfTests = ['tooling/setup/test/nightly-parts.full.test.ts', 'tooling/vitest/test/turbo-inputs.full.test.ts'];
+/** pack-check reads these pages, and those of the public packages. */
+const packedPages = ['README.md', 'CHANGELOG.md', 'docs/tutorial.md', 'docs/guides/testing.md'];
 
 /** The files that differ from the commit at which this branch left `base`, including those that are not committed. */
 export function changedFiles(base) {
-  const git = (...args) =>
-    lines(execFileSync('git', ['-c', 'core.quotePath=off', ...args], { cwd: root, encoding: 'utf8', stdio: 'pipe' }));
   try {
     return [
       ...git('diff', '--name-only', '--no-renames', '--merge-base', base),
@@ -19,38 +31,45 @@ export function changedFiles(base) {
   }
 }
 
-/**
- * Returns the packages with a changed file, and those that depend on them. A page of the manual affects the packages whose tests
- * read it, and any other file outside the packages, like a setting of Vitest, affects all.
- */
-export function affectedFolders(files) {
-  const folders = workspaceFolders();
-  const folderOf = (file) => packageOf(file, folders);
-  const outside = files.filter((file) => [undefined, 'tooling/vitest'].includes(folderOf(file)));
-  if (outside.some((file) => !file.endsWith('.md'))) return folders;
-  const changed = new Set(withDependents(files.flatMap((file) => folderOf(file) ?? [])));
-  const readers = new Set(outside.flatMap(testsThatName).map(folderOf));
-  return folders.filter((folder) => changed.has(folder) || readers.has(folder));
-}
-
-function testsThatName(page) {
-  const args = ['grep', '--files-with-matches', '--fixed-strings', page.replace(/^docs\//u, ''), '--', '*/test/*'];
-  return lines(spawnSync('git', args, { cwd: root, encoding: 'utf8' }).stdout);
-}
-
-/** What CI runs, reduced to these packages. The checks are of the whole repository. */
-export function stepsFor(folders) {
-  const env = { QUORATE_TEST_FOLDERS: folders.join(',') };
-  const served = services.filter((name) => folders.includes(`apps/${name}`));
-  const isPacked = folders.some((folder) => folder === 'tooling/pack-check' || readJson(folder, 'package.json').private !== true);
+/** The steps of CI, reduced to what the changed files affect. */
+export function stepsFor(changed) {
+  const others = changed.filter((file) => !isDocument(file) && !isTestCode(file));
+  const rebuilt = foldersBuiltFrom(others.filter((file) => !file.includes('/test/')));
+  // Tests find data such as golden traces by listing a folder, so all tests of its package run.
+  const edited = others.flatMap((file) => packageOf(file) ?? []);
+  const whole = [...new Set([...rebuilt, ...edited])];
+  const all = git('ls-files', '--cached', '--others', '--exclude-standard').filter((file) => existsSync(join(root, file)));
+  const read = [...withReaders(changed, all), ...(changed.some(isTestCode) ? testsOfTests : [])];
+  const single = read.filter((file) => /\/test\/.*\.test\.ts$/u.test(file) && !whole.includes(packageOf(file)));
+  const tests = [...whole.map((folder) => `${folder}/`), ...single];
+  const isServed = (client) =>
+    rebuilt.includes(`apps/${serviceOf(client)}`) ||
+    edited.some((folder) => folder.endsWith('/interop')) ||
+    read.some((file) => isOf(client, file));
+  const served = clients.filter((client) => client.quick.length > 0 && isServed(client)).map(({ name }) => name);
+  const isProduct = rebuilt.some(isPublic);
+  const isReleased =
+    isProduct || rebuilt.includes('tooling/pack-check') || changed.some((file) => /^\.changeset\/(?!README)/u.test(file));
+  const isCompat = isProduct || whole.includes('tests/compat') || read.some((file) => file.endsWith('.compat.ts'));
+  const pages = changed.filter((file) => packedPages.includes(file) || (isDocument(file) && isPublic(packageOf(file))));
+  const ofCode = changed.every(isDocument) ? [] : ['typecheck', 'lint', 'knip', 'sherif'];
   return [
-    { name: 'checks', script: 'setup/check.mjs', args: ['format', 'typecheck', 'lint', 'knip', 'sherif', 'tidy'] },
-    folders.length > 0 && { name: 'tests', script: 'setup/test.mjs', args: ['--mode=all', '--passWithNoTests'], env },
-    served.length > 0 && {
-      name: 'clients',
-      script: 'interop/test-interop.mjs',
-      args: ['--quick', `--service=${served.join(',')}`],
-    },
-    isPacked && { name: 'packing', script: 'setup/check.mjs', args: ['pack-check'] },
-  ].filter((step) => step !== false);
+    step('checks', 'setup/check.mjs', 'format', ...ofCode, 'tidy'),
+    tests.length > 0 && step('tests', 'setup/test.mjs', '--mode=all', '--passWithNoTests', ...tests),
+    served.length > 0 && step('clients', 'interop/test-interop.mjs', '--quick', `--clients=${served.join()}`),
+    isCompat && step('compat', 'setup/test.mjs', '--thorough', '--config=tests/compat/compat.config.ts'),
+    (isReleased || pages.length > 0) && step('packing', 'pack-check/pack-check.mjs', ...(isReleased ? [] : pages)),
+  ].filter((chosen) => chosen !== false);
+}
+
+const step = (name, script, ...args) => ({ name, script, args });
+
+/** The packages with these sources, and their dependents. A file outside the packages, like a setting of Vitest, affects all. */
+function foldersBuiltFrom(sources) {
+  const folders = sources.map((file) => packageOf(file));
+  return folders.some((folder) => [undefined, 'tooling/vitest'].includes(folder)) ? workspaceFolders() : withDependents(folders);
+}
+
+function isOf(client, file) {
+  return (client.tests === undefined ? testFiles(client) : [client.tests.pattern]).some((part) => file.includes(part));
 }

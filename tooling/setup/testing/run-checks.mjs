@@ -39,9 +39,9 @@ export async function runChecks(env, names) {
     const { code, output } = await runCheck(check, compilerEnvironment(env));
     const seconds = ((Date.now() - started) / 1000).toFixed(1);
     process.stdout.write(`${code === 0 ? '✓' : '✗'} ${check.name.padEnd(12)} ${seconds} s\n`);
-    if (code === 0) continue;
-    failures.push(check);
-    process.stdout.write(`${output.trimEnd()}\n\n`);
+    if (code !== 0) failures.push(check);
+    // Our own scripts also report sizes and times.
+    if (code !== 0 || check.script !== undefined) process.stdout.write(`${output.trimEnd()}\n\n`);
   }
   for (const { name, next } of failures) process.stdout.write(`✗ ${name}: ${next}\n`);
   return { passed: chosen.length - failures.length, failed: failures.length };
