@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
-import { packageOf, root, workspaceFolders } from './tooling/setup/repository.mjs';
+import { clustersAtATime, packageOf, root, workspaceFolders } from './tooling/setup/repository.mjs';
 import { rocksdbPool } from './tooling/vitest/rocksdb-pool.ts';
 import { testSettings } from './tooling/vitest/test-settings.ts';
 import { removeUserSettings } from './tooling/vitest/user-settings.ts';
@@ -44,7 +44,7 @@ export default defineConfig(({ mode }) => {
   };
   // Outside `npm test`, clusters of real processes must not compete with the simulator for the cores, or they lose their leaders. They
   // share one queue, after the library's tests.
-  const timed = mode === 'test' ? {} : { sequence: { groupOrder: 1 }, maxWorkers: 2 };
+  const timed = mode === 'test' ? {} : { sequence: { groupOrder: 1 }, maxWorkers: clustersAtATime };
   const tableTests = (onRocksdb[mode] ?? []).filter((files) => chosen.some((folder) => files.startsWith(`${folder}/`)));
   const tableOnRocksdb = project('table-on-rocksdb', [], {
     ...timed,
@@ -53,17 +53,21 @@ export default defineConfig(({ mode }) => {
     include: tableTests,
     exclude: ['**/half-failed-clusters.*'],
   });
+  // Simulated clusters make much short-lived garbage, so a larger young generation saves CPU time. The services size theirs themselves.
+  const ofLibrary = project('library', library, { execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'] });
+  // Each project starts a server of Vite, even if it has no files.
   const others = [
-    project('library', library, {}),
     project('integration', integration, timed),
     project('services', services, timed),
     project('engine', engine, { ...timed, pool: rocksdbPool }),
-  ];
+    tableOnRocksdb,
+  ].filter((one) => one['test'].include.length > 0);
+  const setups = [...(isPrepared ? [] : ['build-first.ts']), ...(mode === 'test' ? ['memory-folder.ts'] : [])];
   return {
     root: join(root, here ?? '.'),
     server: { watch: { ignored: [join(root, '.cache/**'), '**/{.turbo,dist,coverage}/**'] } },
     test: {
-      globalSetup: isPrepared ? [] : [join(root, 'tooling/vitest/build-first.ts')],
+      globalSetup: setups.map((name) => join(root, 'tooling/vitest', name)),
       coverage: {
         // In the root, only files that a test has loaded are listed, because compiling all others takes minutes.
         ...(here !== undefined && { include: ['src/**/*.ts'] }),
@@ -72,7 +76,7 @@ export default defineConfig(({ mode }) => {
       maxWorkers: Math.max(2, availableParallelism() - 1),
       teardownTimeout: 20_000,
       silent: 'passed-only',
-      projects: mode === 'engine' ? [tableOnRocksdb] : [...others, tableOnRocksdb],
+      projects: mode === 'engine' ? [tableOnRocksdb] : [ofLibrary, ...others],
     },
   };
 });

@@ -16,7 +16,7 @@ const suffixes: Readonly<Record<string, string>> = {
 const setupFiles = ['native-sources.ts', 'package-folder.ts', 'last-stat.ts', 'property-seed.ts', 'wait-timeout.ts'];
 
 /** How long a test waits for a condition by default. A busy machine exceeds Vitest's own default of one second. */
-export const waitTimeoutMs = 30_000;
+export const waitTimeoutMs = 120_000;
 
 /**
  * The settings of every test run, for the tests in `folders`. Tests run against the sources: the `@quorate/source` condition replaces
@@ -26,7 +26,8 @@ export function testSettings(mode: string, folders: readonly string[]): ViteUser
   const suffix = suffixes[mode];
   if (suffix === undefined) throw new Error(`--mode ${mode} is unknown: use one of ${Object.keys(suffixes).join(', ')}`);
   const conditions = ['@quorate/source'];
-  const timeoutMs = mode === 'test' ? 60_000 : 180_000;
+  // A timeout only ends a hang. That of the quick tests allows for a machine that is twenty times slower than usual.
+  const timeoutMs = ['test', 'all'].includes(mode) ? 600_000 : 180_000;
   return {
     plugins: [sourceLoading()],
     resolve: { conditions },
@@ -34,7 +35,7 @@ export function testSettings(mode: string, folders: readonly string[]): ViteUser
     test: {
       include: folders.map((folder) => `${folder}/test/**/*.${suffix}`),
       exclude: mode === 'test' ? ['**/*.full.test.ts'] : [],
-      setupFiles: [...setupFiles, mode === 'test' ? 'no-warnings.ts' : 'cpu-time.ts'].map((name) =>
+      setupFiles: [...setupFiles, 'cpu-time.ts', ...(mode === 'test' ? ['no-warnings.ts'] : [])].map((name) =>
         fileURLToPath(new URL(name, import.meta.url)),
       ),
       tags: [

@@ -18,7 +18,7 @@ async function connected() {
   const [other] = (await once(server, 'connection')) as [Socket];
   onTestFinished(() => (other.destroy(), socket.destroy(), void server.close()));
   const untilCalled = (name: keyof typeof handlers) =>
-    vi.waitFor(() => expect(handlers[name]).toHaveBeenCalled(), { interval: 1, timeout: 20_000 });
+    vi.waitFor(() => expect(handlers[name]).toHaveBeenCalled(), { interval: 1 });
   await untilCalled('opened');
   socket.write([Uint8Array.of(1)], true);
   await untilCalled('written');

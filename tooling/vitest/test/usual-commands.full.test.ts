@@ -70,6 +70,7 @@ test('the install generates the codecs, which editors need', () => {
   expect(existsSync(join(copy, 'packages/codec-protobuf/src/generated/raft.ts'))).toBe(true);
 });
 
+// The tests of coverage and of turbo show that the same scripts succeed with sound sources.
 test.each([
   ['pnpm -r test', '.'],
   [`pnpm ${filter} test`, '.'],
@@ -77,11 +78,9 @@ test.each([
   ['pnpm vitest run', '.'],
   ['pnpm vitest related --run src/majority.ts', 'packages/quorum'],
   ['npm test', 'packages/quorum'],
-])('"%s" in %s passes, and fails with a test', async (line, folder) => {
-  const cwd = join(copy, folder);
-  expect(await run(line, { cwd })).toMatch(/Tests +\d+ passed/u);
+])('"%s" in %s runs the tests, and fails with one', async (line, folder) => {
   breakMajority();
-  await expect(run(line, { cwd })).rejects.toThrow(/Tests +\d+ failed/u);
+  await expect(run(line, { cwd: join(copy, folder) })).rejects.toThrow(/Tests +\d+ failed \| \d+ passed/u);
 });
 
 test.each(['--root', '--dir'])('%s selects a package', async (flag) => {
@@ -146,7 +145,7 @@ test('changesets publishes the same tarballs as release:publish', async () => {
   await run('pnpm changeset version');
   await commit();
   expect(readManifest(quorum).version).toBe('0.1.0');
-  cpSync(join(quorum, 'README.md'), join(quorum, 'dist/of-a-deleted-source.js'));
+  writeFileSync(join(quorum, 'dist/of-a-deleted-source.js'), '');
   await run('pnpm changeset publish', at(0));
   const manifest = await (await fetch(`${registries[0].url}@quorate/replicated-log/0.1.0`)).text();
   expect(manifest).toContain('"^0.1.0"');

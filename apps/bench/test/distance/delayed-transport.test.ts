@@ -48,7 +48,7 @@ function looped(ends: 'both' | 'this') {
     events,
     send: (link: number, text: string) => transport.send(link, 'log', [Buffer.from(text)]),
     msUntil: async (event: string) => {
-      await vi.waitFor(() => expect(events).toContain(event), { timeout: 30_000, interval: 5 });
+      await vi.waitFor(() => expect(events).toContain(event), { interval: 5 });
       return (times.get(event) ?? 0) - beganMs;
     },
   };

@@ -37,7 +37,7 @@ it('warns once if it cannot write, and catches up when it can', async () => {
   mkdirSync(`${path}.new`);
   for (const atMs of [1, 2]) file.set(deadline('a', atMs));
   rmSync(`${path}.new`, { recursive: true });
-  await expect.poll(() => open().get('a')?.atMs, { timeout: 30_000 }).toBe(2);
+  await expect.poll(() => open().get('a')?.atMs).toBe(2);
   expect(warnings).toEqual([expect.stringContaining('cannot be written')]);
 });
 

@@ -54,7 +54,7 @@ test.each(http2Servers)('a paused stream applies backpressure, and then gets all
   });
   const client = await clientOf(server, name);
   const answer = client.send('/stream', [Buffer.concat(messages.map((message) => frame(message)))]);
-  await expect.poll(() => client.session.socket.bytesWritten, { timeout: 15_000 }).toBeGreaterThan(1_000_000);
+  await expect.poll(() => client.session.socket.bytesWritten).toBeGreaterThan(1_000_000);
   for (let i = 0; i < 5; i++) expect((await client.call('/unary', new Uint8Array(0))).code).toBe(0);
   expect([received.length, client.session.socket.bytesWritten < 1_500_000]).toEqual([0, true]);
   paused?.resume();
@@ -71,7 +71,7 @@ test.each(http2Servers)('the total input buffered by paused streams is limited (
   const codes: number[] = [];
   for (let i = 0; i < 6; i++)
     void client.open('/stream', [frame(Buffer.alloc(400_000))]).answer.then(({ code }) => codes.push(code));
-  await expect.poll(() => codes.length, { timeout: 15_000 }).toBeGreaterThanOrEqual(4);
+  await expect.poll(() => codes.length).toBeGreaterThanOrEqual(4);
   expect(new Set(codes)).toEqual(new Set([Code.resourceExhausted]));
 });
 

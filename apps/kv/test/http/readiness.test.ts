@@ -45,5 +45,5 @@ test('a watch of the health gets each change once', async () => {
   stream.end(frame(empty));
   await expect.poll(() => seen).toEqual([ServingStatus.NOT_SERVING]);
   health.healthy = true;
-  await expect.poll(() => seen, { timeout: 10_000 }).toEqual([ServingStatus.NOT_SERVING, ServingStatus.SERVING]);
+  await expect.poll(() => seen).toEqual([ServingStatus.NOT_SERVING, ServingStatus.SERVING]);
 });

@@ -24,7 +24,7 @@ async function start(options: TestListenerOptions = {}, size = 1) {
     ask(url, 'POST', `${at}/${verb}`, { session, request: 1, ...fields });
   const get = (path = lock) => ask(url, 'GET', path);
   const names = (): string[] => [...(member.machine.tree.get('/a')?.children ?? [])].map((node) => node.path.slice(3));
-  const queued = (length: number) => expect.poll(() => names().length, { interval: 2, timeout: 10_000 }).toBe(length);
+  const queued = (length: number) => expect.poll(() => names().length, { interval: 2 }).toBe(length);
   return { url, member, zk, open, session, post, get, names, queued };
 }
 
@@ -139,7 +139,7 @@ describe('a request over HTTP', () => {
     const other = listeners.listeners[1] ?? expect.unreachable();
     const holder = await zk.contend('/a/x-lock-');
     const poll = ask(other.url, 'POST', `${lock}/acquire`, { session, request: 1 });
-    await expect.poll(() => other.member.machine.tree.get('/a')?.childCount, { interval: 2, timeout: 10_000 }).toBe(2);
+    await expect.poll(() => other.member.machine.tree.get('/a')?.childCount, { interval: 2 }).toBe(2);
     other.member.pause();
     await zk.write({ op: 'delete', path: holder.path });
     other.member.restoreFrom(member);

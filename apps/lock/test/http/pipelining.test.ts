@@ -3,7 +3,7 @@ import { at } from '@quorate/interface';
 import { expect, onTestFinished, test } from 'vitest';
 import { openTestListeners } from '../fixtures/test-listener.ts';
 
-const poll = { interval: 2, timeout: 10_000 };
+const poll = { interval: 2 };
 
 function dial(port: number, text: string): Socket {
   const socket = connect(port, '127.0.0.1').on('error', () => {});

@@ -71,7 +71,7 @@ test.each([
     operation === 'PutItem' ? new Promise((resolve) => waiting.push(resolve)) : Promise.resolve({}),
   );
   const held = bodies.map((body) => post('.PutItem', body));
-  await expect.poll(() => waiting.length, { timeout: 10_000, interval: 5 }).toBe(bodies.length);
+  await expect.poll(() => waiting.length, { interval: 5 }).toBe(bodies.length);
   expect(await (await post('.GetItem')).text()).toContain('#ThrottlingException');
   for (const resolve of waiting) resolve({});
   await Promise.all(held);

@@ -86,7 +86,7 @@ describe('the search agrees with the definition on every small history', () => {
   });
 
   // The two values are interchangeable, so histories whose first operation is about b are skipped.
-  test('of a register with two values: 4 operations', { tags: 'large', timeout: 120_000 }, () => {
+  test('of a register with two values: 4 operations', { tags: 'large' }, () => {
     const aboutB = new Set<RegisterInput | RegisterOutput | undefined>([b[0], readsB[1]]);
     const skips = ([first]: readonly Operation<RegisterInput, RegisterOutput>[]): boolean =>
       aboutB.has(first?.input) || aboutB.has(first?.output);

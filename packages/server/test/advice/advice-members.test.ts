@@ -43,7 +43,7 @@ async function startCluster(protocol = 'raft') {
     onTestFinished(() => member.close());
     return member;
   };
-  const logged = (text: RegExp) => expect.poll(() => log.join('\n'), { timeout: 10_000 }).toMatch(text);
+  const logged = (text: RegExp) => expect.poll(() => log.join('\n')).toMatch(text);
   const copy = (from: string, to: string) => cpSync(join(folder, from), join(folder, to), { recursive: true });
   const one = await open('n1', { name: 'n1', members: { n1 }, existing: false });
   // Without a vote, so that n1 leads throughout.
@@ -203,7 +203,7 @@ test('the last voter leaves once another one is added, and the absent one is sta
   await expect(one.removeMember(first)).rejects.toThrow(/^E_NO_QUORUM: .*Add another one first/u);
   const { learners } = await one.addMember({ name: 'n2', peerUrls: [n2] });
   const two = await open('n2');
-  await expect.poll(async () => (await two.listMembers()).voters, { timeout: 10_000 }).toHaveLength(2);
+  await expect.poll(async () => (await two.listMembers()).voters).toHaveLength(2);
   await two.close();
   await expect(one.removeMember(first, { timeoutMs: 50 })).rejects.toThrow(
     /^E_NO_QUORUM: no leader .*Start the members that are down/u,
@@ -217,7 +217,7 @@ test('E_CONFIG_ID: the member list shows the change that superseded this one', a
   const { one, n2 } = await startCluster();
   const { voters } = await one.listMembers();
   const waiting = one.reconfigure({ voters: [...voters, { peerUrls: [n2] }] }).catch(String);
-  await expect.poll(async () => (await one.listMembers()).learners, { timeout: 10_000 }).toHaveLength(1);
+  await expect.poll(async () => (await one.listMembers()).learners).toHaveLength(1);
   await one.reconfigure({ voters, expectedConfigId: (await one.listMembers()).id });
   expect(await waiting).toMatch(/E_CONFIG_ID: another membership change superseded this one\. List the members/u);
   expect(await one.listMembers()).toMatchObject({ voters, learners: [] });
@@ -253,7 +253,7 @@ test('E_NOT_CAUGHT_UP: removing the new member keeps the old voters; starting it
   const wanted = { voters: [await stalled('n2', n2)] };
   await expect(one.reconfigure(wanted)).rejects.toThrow(/^E_CHANGE_IN_PROGRESS: .*Wait for it/u);
   const two = await open('n2');
-  await expect.poll(() => two.status().config.members, { timeout: 10_000 }).toHaveLength(1);
+  await expect.poll(() => two.status().config.members).toHaveLength(1);
   expect(await two.reconfigure(wanted)).toMatchObject(wanted);
 });
 

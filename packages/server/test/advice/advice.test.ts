@@ -135,7 +135,7 @@ test.each<[string, (file: string) => void]>([
   const { open, count, directory, spare } = await alone();
   const member = await open({ snapshotCount: 5 });
   for (let i = 0; i < 20; i++) await member.execute('add');
-  await expect.poll(() => member.status().snapshot.index, { timeout: 10_000 }).toBeGreaterThan(0);
+  await expect.poll(() => member.status().snapshot.index).toBeGreaterThan(0);
   await member.close();
   cpSync(directory, spare, { recursive: true });
   for (const file of readdirSync(join(directory, 'snapshots'))) damage(join(directory, 'snapshots', file));
@@ -180,15 +180,13 @@ test('E_SERVICE between members: each gets a cluster of its own', async () => {
   const outsider = { name: 'n2', state: { ...state, name: 'other' } };
   const other = await open({ ...shared, ...outsider, directory: `${spare}.first` });
   onTestFinished(() => other.close());
-  await expect
-    .poll(() => JSON.stringify(log), { timeout: 10_000 })
-    .toMatch(/E_SERVICE: .*Run each service as a separate cluster/u);
+  await expect.poll(() => JSON.stringify(log)).toMatch(/E_SERVICE: .*Run each service as a separate cluster/u);
   await other.close();
   const own = await open({ ...outsider, members: { n2: otherUrl }, token: 'other', directory: `${spare}.own` });
   onTestFinished(() => own.close());
   expect(await own.execute('add')).toBe(1);
   // The first member has founded nothing yet, and must not take the other service for a cluster that it should join.
-  await expect.poll(() => JSON.stringify(log), { timeout: 10_000 }).toContain('E_CLUSTER_ID: the two ends belong to different');
+  await expect.poll(() => JSON.stringify(log)).toContain('E_CLUSTER_ID: the two ends belong to different');
   await own.close();
   expect(await count({ ...shared, name: 'n2', directory: spare })).toBe(1);
 });
@@ -231,12 +229,10 @@ test.skipIf(lacks.shebangs)('E_NOTIFY: systemd-notify is installed, or the unit 
     vi.stubEnv('NOTIFY_SOCKET', socket);
     notifySystemd('READY=1', { warn });
   }
-  await expect
-    .poll(() => warn.mock.lastCall?.[0], { timeout: 10_000 })
-    .toMatch(/^E_NOTIFY: .*Install systemd-notify, or use Type=exec/u);
+  await expect.poll(() => warn.mock.lastCall?.[0]).toMatch(/^E_NOTIFY: .*Install systemd-notify, or use Type=exec/u);
   writeFileSync(join(spare, 'systemd-notify'), '#!/bin/sh\necho "$1" > "$NOTIFY_SOCKET"\n', { mode: 0o755 });
   notifySystemd('READY=1', { warn });
-  await expect.poll(() => readFileSync(join(spare, 'told'), 'utf8'), { timeout: 10_000 }).toBe('READY=1\n');
+  await expect.poll(() => readFileSync(join(spare, 'told'), 'utf8')).toBe('READY=1\n');
   expect(warn).toHaveBeenCalledTimes(1);
 });
 
@@ -265,7 +261,7 @@ test.each(Object.entries(formats))('E_VERSION of %s: the data stays for a progra
   const { open, count, directory } = await alone();
   const member = await open({ snapshotCount: 5 });
   for (let i = 0; i < 10; i++) await member.execute('add');
-  await expect.poll(() => member.status().snapshot.index, { timeout: 10_000 }).toBeGreaterThan(0);
+  await expect.poll(() => member.status().snapshot.index).toBeGreaterThan(0);
   await member.close();
   const files = () =>
     readdirSync(directory, { recursive: true, encoding: 'utf8' })

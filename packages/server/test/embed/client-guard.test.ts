@@ -45,7 +45,7 @@ async function start(names: readonly string[], more: object) {
   return { members, clientUrls, client };
 }
 
-test.each([true, false])('an embedded member checks its clients (sessions: %s)', { timeout: 30_000 }, async (sessions) => {
+test.each([true, false])('an embedded member checks its clients (sessions: %s)', async (sessions) => {
   const { client } = await start(['n1'], { clientGuard });
   for (const unauthenticated of [client({ sessions }), client({ sessions, token: 'wrong' })]) {
     const refusal = { message: 'E_UNAUTHENTICATED: give a valid token.', outcome: 'not-applied' };
@@ -57,7 +57,7 @@ test.each([true, false])('an embedded member checks its clients (sessions: %s)',
   expect(await Promise.all(outcomes)).toEqual([1, 'E_PERMISSION', 3]);
 });
 
-test('a client logs in again at the next member, and continues its session', { timeout: 60_000 }, async () => {
+test('a client logs in again at the next member, and continues its session', async () => {
   const { members, clientUrls, client } = await start(['n1', 'n2', 'n3'], {
     clientGuard,
     core: raft({ electionTimeoutMs: 200, heartbeatMs: 40 }),
@@ -70,7 +70,7 @@ test('a client logs in again at the next member, and continues its session', { t
   expect([await ann.execute({ add: 1 }), ann.status().sessionsOpened]).toEqual([102, 1]);
 });
 
-test('a member without a guard serves a client with credentials', { timeout: 30_000 }, async () => {
+test('a member without a guard serves a client with credentials', async () => {
   const { client } = await start(['n1'], {});
   const ann = client({ user: 'ann', password: 'secret' });
   expect([await ann.execute({ add: 1 }), ann.status().linksLost]).toEqual([1, 0]);

@@ -87,4 +87,4 @@ test('a member in memory forces a new cluster without opening a port', async () 
   await first.execute(1, call);
   await first.close();
   expect(await (await open({ ...options, forceNewCluster: true })).execute(1, call)).toBe(2);
-}, 60_000);
+});

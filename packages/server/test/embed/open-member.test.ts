@@ -17,7 +17,7 @@ async function membersAt(count: number): Promise<Record<string, string>> {
   return Object.fromEntries(ports.map((port, i) => [`n${i + 1}`, `tcp://127.0.0.1:${port}`]));
 }
 
-test('three members in one program replicate a state machine and shut down gracefully', { timeout: 30_000 }, async () => {
+test('three members in one program replicate a state machine and shut down gracefully', async () => {
   const members = await membersAt(3);
   const open = (name: string): Promise<Member> =>
     openMember({
@@ -36,7 +36,7 @@ test('three members in one program replicate a state machine and shut down grace
   await expect(cluster[0]?.execute(encodeText('late'))).rejects.toMatchObject({ code: 'E_STOPPED', outcome: 'not-applied' });
 });
 
-test('commands may be as large as the limits say, and links carry them', { tags: 'large', timeout: 30_000 }, async () => {
+test('commands may be as large as the limits say, and links carry them', { tags: 'large' }, async () => {
   const members = await membersAt(3);
   const limits = { commandBytes: 12 * 1_048_576 };
   const open = (name: string): Promise<Member> =>
@@ -57,7 +57,7 @@ test('commands may be as large as the limits say, and links carry them', { tags:
   await Promise.all(cluster.map((member) => member.close()));
 });
 
-test('a large reply is streamed if the caller accepts that', { timeout: 30_000 }, async () => {
+test('a large reply is streamed if the caller accepts that', async () => {
   const reader = { bytes: 1, next: () => undefined, close: () => undefined };
   const member = await openMember({
     name: 'n1',
@@ -78,7 +78,7 @@ test('a large reply is streamed if the caller accepts that', { timeout: 30_000 }
   await member.close();
 });
 
-test('a member restarts with its state', { timeout: 30_000 }, async () => {
+test('a member restarts with its state', async () => {
   const options = { name: 'n1', members: await membersAt(1), directory: join(directory, 'alone') };
   const first = await openMember({ ...options, stateMachine: register() });
   const events: string[] = [];
@@ -92,7 +92,7 @@ test('a member restarts with its state', { timeout: 30_000 }, async () => {
   await second.close();
 });
 
-test('a truncated snapshot is reported as damaged, and an unreferenced one is ignored', { timeout: 30_000 }, async () => {
+test('a truncated snapshot is reported as damaged, and an unreferenced one is ignored', async () => {
   const options = { name: 'n1', members: await membersAt(1), directory: join(directory, 'cut'), snapshotCount: 5 };
   const first = await openMember({ ...options, stateMachine: register() });
   for (let i = 0; i < 20; i++) await first.execute(encodeText(`v${i}`));
@@ -110,7 +110,7 @@ test('a truncated snapshot is reported as damaged, and an unreferenced one is ig
   await expect(openMember({ ...options, stateMachine: register() })).rejects.toMatchObject({ code: 'E_SNAP_DAMAGED' });
 });
 
-test('a directory of another state machine is refused, and stays as it was', { timeout: 30_000 }, async () => {
+test('a directory of another state machine is refused, and stays as it was', async () => {
   const options = { name: 'n1', members: await membersAt(1), directory: join(directory, 'taken') };
   const first = await openMember({ ...options, stateMachine: register() });
   await first.execute(encodeText('kept'));

@@ -76,7 +76,7 @@ test('members with a module of parts join and are added at URLs with its scheme,
   expect(await added.execute(1, call)).toBe(2);
   const joined = await open({ ...common(), name: 'n3', members: { n3 }, join: n1, joinAsLearner: true });
   expect(await joined.execute(1, call)).toBe(3);
-}, 60_000);
+});
 
 test('without a scheme, a function gets URLs as they are written, also for joining', async () => {
   const [n1 = '', n2 = ''] = await freeUrls('demo', 2);
@@ -84,7 +84,7 @@ test('without a scheme, a function gets URLs as they are written, also for joini
   await open({ ...common, directory: newPath(), name: 'n1', members: { n1 }, allowJoin: true });
   const joined = await open({ ...common, directory: newPath(), name: 'n2', members: { n2 }, join: n1, joinAsLearner: true });
   expect(await joined.execute(1, call)).toBe(1);
-}, 60_000);
+});
 
 test('a function gets listenUrl, and only one that authenticates may be reached beyond loopback', async () => {
   const [listenUrl = ''] = await freeUrls('demo', 1);
@@ -131,7 +131,7 @@ test('a backup is restored with the module, and no directory is opened with anot
   for (const options of [restored, started])
     await expect(open(options)).rejects.toThrow(/^E_PARTS: .* Pass the option "storage" that wrote it/u);
   expect(await (await open({ ...restored, ...parts })).execute(1, call)).toBe(6);
-}, 60_000);
+});
 
 test('a node takes the same parts, with a shared storage', async () => {
   const { name, members } = await alone('demo');
@@ -146,7 +146,7 @@ test('a node takes the same parts, with a shared storage', async () => {
   onTestFinished(() => node.close());
   expect(await (await node.createGroup('one', { machine: 'counter', ...call })).execute(2, call)).toBe(2);
   expect(existsSync(join(options.directory, 'parts.txt'))).toBe(true);
-}, 60_000);
+});
 
 test.each<[Partial<Options>, string]>([
   [{ storage: 'memory', directory: 'unused' }, 'ignored: the option "directory"'],

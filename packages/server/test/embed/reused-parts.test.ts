@@ -43,7 +43,7 @@ async function node(n1: string, parts: object): Promise<Counter> {
 test.each([
   ['member', member],
   ['node', node],
-])('a transport serves one %s, which a second one does not disturb', { timeout: 60_000 }, async (_, open) => {
+])('a transport serves one %s, which a second one does not disturb', async (_, open) => {
   const [url = ''] = await freeUrls(1);
   const transport = tcpTransport({ listen: [url] });
   const both = [open(url, { transport }), open(url, { transport })];
@@ -61,7 +61,7 @@ test.each([
   ['memory of a member', member, () => memoryStorage()],
   ['files of a node', node, () => fileSharedStorage({ directory: join(folder, 'node'), segmentBytes: 65_536 })],
   ['memory of a node', node, () => memorySharedStorage()],
-])('the %s can be opened again, but not twice at once', { timeout: 60_000 }, async (_, open, create) => {
+])('the %s can be opened again, but not twice at once', async (_, open, create) => {
   const [url = ''] = await freeUrls(1);
   const storage = create();
   const closed = tcpTransport();

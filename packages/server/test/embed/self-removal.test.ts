@@ -23,7 +23,7 @@ test('a service that removes itself ends only once its listeners have sent their
   const leaving: ServiceDefinition = {
     ...registerService,
     openDoors: async ({ replica, self }) => {
-      await expect.poll(() => replica.status().config.voters, { timeout: 10_000 }).toContain(self.id);
+      await expect.poll(() => replica.status().config.voters).toContain(self.id);
       const answer = new Promise<string>((resolve) =>
         replica.changeMembers({ do: 'remove', id: self.id }, Infinity, (error) => resolve(error?.message ?? 'answered')),
       );

@@ -28,7 +28,7 @@ const counter = {
   },
 };
 
-test('three members and a client share a state of plain data', { timeout: 30_000 }, async () => {
+test('three members and a client share a state of plain data', async () => {
   const [n1 = '', n2 = '', n3 = '', ...clientUrls] = await urlsOf(6);
   const open = (name: string, i: number) =>
     openMember({
@@ -52,7 +52,7 @@ test('three members and a client share a state of plain data', { timeout: 30_000
   await Promise.all(members.map((member) => member.close()));
 });
 
-test('a member restarts from a snapshot, and refuses a different initial state', { timeout: 30_000 }, async () => {
+test('a member restarts from a snapshot, and refuses a different initial state', async () => {
   const [n1 = ''] = await urlsOf(1);
   const options = { name: 'n1', members: { n1 }, directory: join(directory, 'alone'), snapshotCount: 5 };
   const first = await openMember({ ...options, state: counter });
@@ -72,7 +72,7 @@ test('a member restarts from a snapshot, and refuses a different initial state',
   await second.close();
 });
 
-test('a new version changes the state once all members have it, and not before', { timeout: 30_000 }, async () => {
+test('a new version changes the state once all members have it, and not before', async () => {
   const [n1 = '', n2 = ''] = await urlsOf(2);
   const open = (name: string, version: number) =>
     openMember({ name, members: { n1, n2 }, core, directory: join(directory, `visits-${name}`), state: { ...visits, version } });
@@ -94,7 +94,7 @@ test('a new version changes the state once all members have it, and not before',
   await Promise.all(members.map((member) => member.close()));
 });
 
-test('a member whose apply diverges is reported', { timeout: 30_000 }, async () => {
+test('a member whose apply diverges is reported', async () => {
   const [n1 = '', n2 = '', n3 = ''] = await urlsOf(3);
   const open = (name: string) =>
     openMember({
@@ -112,7 +112,7 @@ test('a member whose apply diverges is reported', { timeout: 30_000 }, async () 
   await Promise.all(members.map((member) => member.close()));
 });
 
-test('without onEvent, a state that cannot be snapshotted causes a process warning', { timeout: 30_000 }, async () => {
+test('without onEvent, a state that cannot be snapshotted causes a process warning', async () => {
   const [n1 = ''] = await urlsOf(1);
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   const member = await openMember({
@@ -131,28 +131,24 @@ test('without onEvent, a state that cannot be snapshotted causes a process warni
   warn.mockRestore();
 });
 
-test(
-  'a bytes client receives replies of many megabytes, and an error for those that are too large',
-  { timeout: 30_000 },
-  async () => {
-    const [n1 = '', clientUrl = ''] = await urlsOf(2);
-    const options = { name: 'n1', members: { n1 }, clientUrl, directory: join(directory, 'large') };
-    let bytes = 0;
-    const stateMachine = { ...register(), query: () => new Uint8Array(bytes) };
-    const member = await openMember({ ...options, stateMachine });
-    const client = connect([clientUrl], { bytes: true });
-    expect(await client.execute(encodeText('value'))).toEqual(encodeText('1'));
-    bytes = 16 * 1024 * 1024;
-    expect(await client.read(new Uint8Array(0))).toHaveLength(bytes);
-    bytes += 1;
-    await expect(client.read(new Uint8Array(0))).rejects.toMatchObject({ code: 'E_TOO_LARGE', outcome: 'not-applied' });
-    bytes = 1;
-    expect(await client.read(new Uint8Array(0))).toHaveLength(1);
-    expect(member.status().state).toBe('running');
-    await client.close();
-    await member.close();
-  },
-);
+test('a bytes client receives replies of many megabytes, and an error for those that are too large', async () => {
+  const [n1 = '', clientUrl = ''] = await urlsOf(2);
+  const options = { name: 'n1', members: { n1 }, clientUrl, directory: join(directory, 'large') };
+  let bytes = 0;
+  const stateMachine = { ...register(), query: () => new Uint8Array(bytes) };
+  const member = await openMember({ ...options, stateMachine });
+  const client = connect([clientUrl], { bytes: true });
+  expect(await client.execute(encodeText('value'))).toEqual(encodeText('1'));
+  bytes = 16 * 1024 * 1024;
+  expect(await client.read(new Uint8Array(0))).toHaveLength(bytes);
+  bytes += 1;
+  await expect(client.read(new Uint8Array(0))).rejects.toMatchObject({ code: 'E_TOO_LARGE', outcome: 'not-applied' });
+  bytes = 1;
+  expect(await client.read(new Uint8Array(0))).toHaveLength(1);
+  expect(member.status().state).toBe('running');
+  await client.close();
+  await member.close();
+});
 
 test.each<[string, object, RegExp]>([
   [

@@ -7,7 +7,7 @@ import { readBody } from '../../src/http/bodies.ts';
 import { limitsOf, Pipelining } from '../../src/http/pipelining.ts';
 
 const get = (path: string): string => `GET ${path} HTTP/1.1\r\nHost: localhost\r\n\r\n`;
-const poll = { interval: 2, timeout: 10_000 };
+const poll = { interval: 2 };
 
 function dial(port: number, text: string): Socket {
   const socket = connect(port, '127.0.0.1').on('error', () => {});

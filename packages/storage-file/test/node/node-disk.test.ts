@@ -109,26 +109,22 @@ describe.each([
   // Calls that do not run in the pool behave as in the case above.
   ['in the pool', { syncLimits: { stallMs: 0, fastMs: 0 } }, /^(?:writev|fdatasync|fsync)$/u],
 ] as const)('with syncs %s', (_name, options, failing) => {
-  it(
-    'never reports data as durable that a power failure loses, whichever system call fails',
-    { tags: 'large', timeout: 60_000 },
-    async () => {
-      const whole = await runAndCutPower(options, 0);
-      expect(whole.found).toEqual(whole.acknowledged);
-      expect(whole.acknowledged).toEqual({ incarnation: 1, peer: true, last: sizes.length, snapshot: true });
-      for (const [i, call] of whole.calls.entries()) {
-        if (!failing.test(call)) continue;
-        const { acknowledged, found } = await runAndCutPower(options, i + 1);
-        const kept = {
-          incarnation: found.incarnation >= acknowledged.incarnation,
-          peer: found.peer || !acknowledged.peer,
-          last: found.last >= acknowledged.last,
-          snapshot: found.snapshot || !acknowledged.snapshot,
-        };
-        expect(kept, `call ${i + 1}, ${call}`).toEqual({ incarnation: true, peer: true, last: true, snapshot: true });
-      }
-    },
-  );
+  it('never reports data as durable that a power failure loses, whichever system call fails', { tags: 'large' }, async () => {
+    const whole = await runAndCutPower(options, 0);
+    expect(whole.found).toEqual(whole.acknowledged);
+    expect(whole.acknowledged).toEqual({ incarnation: 1, peer: true, last: sizes.length, snapshot: true });
+    for (const [i, call] of whole.calls.entries()) {
+      if (!failing.test(call)) continue;
+      const { acknowledged, found } = await runAndCutPower(options, i + 1);
+      const kept = {
+        incarnation: found.incarnation >= acknowledged.incarnation,
+        peer: found.peer || !acknowledged.peer,
+        last: found.last >= acknowledged.last,
+        snapshot: found.snapshot || !acknowledged.snapshot,
+      };
+      expect(kept, `call ${i + 1}, ${call}`).toEqual({ incarnation: true, peer: true, last: true, snapshot: true });
+    }
+  });
 });
 
 const refused = (code: string): Error => Object.assign(new Error(code), { code });

@@ -188,7 +188,7 @@ describe("a replica's snapshots", () => {
     await new Promise((resolve) => writeSnapshot(snapshots, resolve));
     expect(folders()).toEqual(['8']);
     await new Promise((resolve) => storage.dropReplica(8, 2, resolve));
-    await expect.poll(folders, { interval: 1, timeout: 15_000 }).toEqual([]);
+    await expect.poll(folders, { interval: 1 }).toEqual([]);
     await new Promise((resolve) => storage.close(resolve));
   });
 });

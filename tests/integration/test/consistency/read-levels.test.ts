@@ -18,7 +18,7 @@ const times = { electionTimeoutMs: 200, heartbeatMs: 20 };
 const positions = [0, 1, 2];
 const peerUrl = (position: number): string => `memory://peer${position}`;
 const nativeClientUrl = (position: number): string => `memory://door${position}`;
-const waitOptions = { interval: 5, timeout: 10_000 };
+const waitOptions = { interval: 5 };
 
 interface Cluster {
   readonly members: readonly Member[];

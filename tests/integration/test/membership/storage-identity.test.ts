@@ -12,7 +12,7 @@ test('an added member restarts from a storage that is no directory', async () =>
   await write(a, 'one');
   await a.addMember({ name: 'b', peerUrls: ['memory://b'] });
   const joined = await cluster.open('b', { existing: cluster.network.transport() });
-  await vi.waitFor(async () => expect((await a.listMembers(callOptions)).voters).toHaveLength(2), { timeout: 30_000 });
+  await vi.waitFor(async () => expect((await a.listMembers(callOptions)).voters).toHaveLength(2));
   await joined.close();
   for (const more of [{ existing: cluster.network.transport() }, {}]) {
     const again = await cluster.open('b', more);

@@ -50,7 +50,7 @@ function untilLive(condition: () => boolean, what: string): Promise<void> {
     () => {
       if (!condition()) throw new Error(`timed out waiting until ${what}`);
     },
-    { timeout: 15_000, interval: 1 },
+    { interval: 1 },
   );
 }
 

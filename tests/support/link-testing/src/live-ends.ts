@@ -28,7 +28,7 @@ export function until(condition: () => boolean): Promise<void> {
     () => {
       if (!condition()) throw new Error('not yet');
     },
-    { timeout: 5_000, interval: 2 },
+    { interval: 2 },
   );
 }
 

@@ -81,13 +81,13 @@ describe.each(http2Servers)('the %s server serves a client whose :authority is',
     expect(client.reset).toEqual([]);
   });
 
-  test('invalid, across a thousand calls that repeatedly evict it from the HPACK tables', { timeout: 60_000 }, async () => {
+  test('invalid, across a thousand calls that repeatedly evict it from the HPACK tables', async () => {
     const encoder = new HpackEncoder();
     client.socket.write(clientHello);
     await expect.poll(() => client.settings, often).toBeGreaterThan(0);
     for (let i = 0; i < 1000; i++)
       client.call(2 * i + 1, encoder.encode(fields(url, '/etcdserverpb.KV/Put', `${100_000 + i}m`)), put);
-    await expect.poll(() => client.ended.length, { timeout: 30_000 }).toBe(1000);
+    await expect.poll(() => client.ended.length).toBe(1000);
     expect(client.reset).toEqual([]);
     expect(encoder.authorities).toBeGreaterThan(10);
     client.call(2001, encoder.encode(fields(url, '/etcdserverpb.KV/Range')), range);
@@ -136,7 +136,7 @@ test('a filtered connection applies backpressure in both directions', async () =
   await expect.poll(() => [echo?.writableNeedDrain, inner.map((socket) => socket.isPaused())]).toEqual([true, [true]]);
   expect((inner[0]?.writableLength ?? 0) + (echo?.writableLength ?? 0)).toBeLessThan(1 << 20);
   slow.resume();
-  await expect.poll(() => received.reduce((sum, chunk) => sum + chunk.length, 0), { timeout: 10_000 }).toBe(sent.length);
+  await expect.poll(() => received.reduce((sum, chunk) => sum + chunk.length, 0)).toBe(sent.length);
   expect(Buffer.concat(received).equals(sent)).toBe(true);
   slow.end();
   await expect.poll(() => echo?.destroyed).toBe(true);

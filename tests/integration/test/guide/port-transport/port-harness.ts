@@ -22,7 +22,7 @@ export async function openPortHarness(): Promise<TransportHarness> {
       () => {
         if (!condition()) throw new Error(`timed out waiting until ${what}`);
       },
-      { timeout: 10_000, interval: 1 },
+      { interval: 1 },
     );
   return {
     queueBytes,
