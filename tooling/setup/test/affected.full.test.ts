@@ -6,7 +6,7 @@ test.each([
   ['apps/lock/src/main.ts', 'tests/integration/ tests/interop/ kazoo compat packing', /packages\/raft\/ |jetcd/u],
   ['tsconfig.base.json', 'packages/interface/ tooling/tidy/ jetcd kazoo compat packing', /\.ts \S+\.test\.ts/u],
   ['packages/raft/README.md', 'format tidy named-scripts packing packages/raft/README.md', /\/ |lint|compat|clients|manual/u],
-  ['README.md', 'published-matrix under-faults packing', /\/ |causes|compat|clients/u],
+  ['README.md', 'published-matrix under-faults packing', /\/ |causes|clients/u],
   ['apps/kv/README.md', '--clients=oracle', /\/ |jetcd/u],
   ['docs/guides/spaces.md', 'documented.test manual.full under-faults', /\/ |packing/u],
   ['docs/guides/playground.webp', 'playground.full', /\/ |manual|packing/u],

@@ -50,14 +50,15 @@ export function stepsFor(changed) {
   const isProduct = rebuilt.some(isPublic);
   const isReleased =
     isProduct || rebuilt.includes('tooling/pack-check') || changed.some((file) => /^\.changeset\/(?!README)/u.test(file));
-  const isCompat = isProduct || whole.includes('tests/compat') || read.some((file) => file.endsWith('.compat.ts'));
+  const compat =
+    isProduct || whole.includes('tests/compat') ? ['tests/compat/'] : read.filter((file) => file.endsWith('.compat.ts'));
   const pages = changed.filter((file) => packedPages.includes(file) || (isDocument(file) && isPublic(packageOf(file))));
   const ofCode = changed.every(isDocument) ? [] : ['typecheck', 'lint', 'knip', 'sherif'];
   return [
     step('checks', 'setup/check.mjs', 'format', ...ofCode, 'tidy'),
     tests.length > 0 && step('tests', 'setup/test.mjs', '--mode=all', '--passWithNoTests', ...tests),
     served.length > 0 && step('clients', 'interop/test-interop.mjs', '--quick', `--clients=${served.join()}`),
-    isCompat && step('compat', 'setup/test.mjs', '--thorough', '--config=tests/compat/compat.config.ts'),
+    compat.length > 0 && step('compat', 'setup/test.mjs', '--thorough', '--config=tests/compat/compat.config.ts', ...compat),
     (isReleased || pages.length > 0) && step('packing', 'pack-check/pack-check.mjs', ...(isReleased ? [] : pages)),
   ].filter((chosen) => chosen !== false);
 }

@@ -36,7 +36,9 @@ function importedFiles(folder: string): string[] {
   return [...all];
 }
 
-test.each(tasks.filter(({ taskId, directory }) => taskId.endsWith('#test') && existsSync(join(root, directory, 'test'))))(
+const hasTests = (folder: string): boolean => filesOfTests([folder]).some((file: string) => file.endsWith('.test.ts'));
+
+test.each(tasks.filter(({ taskId, directory }) => taskId.endsWith('#test') && hasTests(directory)))(
   '$taskId runs Vitest, and its cache depends on every file that its quick tests import by path',
   (task) => {
     expect(task.command).toMatch(/^vitest run/u);
