@@ -5,8 +5,9 @@ import { root } from '../setup/repository.mjs';
 
 // Appends the CPU time of each test file to the list that .ci/run names.
 const list = process.env['TEST_CPU_LIST'];
+const file = expect.getState().testPath?.slice(root.length + 1);
 if (list !== undefined) {
-  const [file, before] = [expect.getState().testPath?.slice(root.length + 1), cpuSeconds()];
+  const before = cpuSeconds();
   afterAll(() => appendFileSync(list, `${(cpuSeconds() - before).toFixed(1)}\t${file}\n`));
 }
 

@@ -17,7 +17,7 @@ const isPublic = (folder) => folder !== undefined && readJson(folder, 'package.j
 /** These tests read all others. */
 const testsOfTests = ['tooling/setup/test/nightly-parts.full.test.ts', 'tooling/vitest/test/turbo-inputs.full.test.ts'];
 /** pack-check reads these pages, and those of the public packages. */
-const packedPages = ['README.md', 'CHANGELOG.md', 'docs/tutorial.md', 'docs/guides/testing.md'];
+const packedPages = new Set(['README.md', 'CHANGELOG.md', 'docs/tutorial.md', 'docs/guides/testing.md']);
 
 /** The files that differ from the commit at which this branch left `base`, including those that are not committed. */
 export function changedFiles(base) {
@@ -52,7 +52,7 @@ export function stepsFor(changed) {
     isProduct || rebuilt.includes('tooling/pack-check') || changed.some((file) => /^\.changeset\/(?!README)/u.test(file));
   const compat =
     isProduct || whole.includes('tests/compat') ? ['tests/compat/'] : read.filter((file) => file.endsWith('.compat.ts'));
-  const pages = changed.filter((file) => packedPages.includes(file) || (isDocument(file) && isPublic(packageOf(file))));
+  const pages = changed.filter((file) => packedPages.has(file) || (isDocument(file) && isPublic(packageOf(file))));
   const ofCode = changed.every(isDocument) ? [] : ['typecheck', 'lint', 'knip', 'sherif'];
   return [
     step('checks', 'setup/check.mjs', 'format', ...ofCode, 'tidy'),
