@@ -14,7 +14,7 @@ const version = ['quorate-kv', '--', '--version'];
 const view = ['--call', `node "${fileURLToPath(new URL('view-installed.mjs', import.meta.url))}"`];
 /** A short measurement of one protocol. It starts real members and clients from the place where npm installed them. */
 const measure = ['compare', '--protocols=raft', '--transports=tcp', '--storages=file', '--workloads=put', '--loops=closed'];
-const briefly = ['--repeats=1', '--seconds=1', '--warm-up=1', '--failover-trials=0', '--detector-seconds=0'];
+const briefly = '--quick --repeats=1 --seconds=1 --warm-up=1 --failover-trials=0 --detector-seconds=0 --load-steps=2'.split(' ');
 
 /**
  * Installs the root as the package `quorate` with npm alone, from its tarball, and uses it. That needs the registry.
