@@ -17,7 +17,7 @@ export function recordToolFiles(folder) {
   mkdirSync(folder);
   const save = (name, value) => writeFileSync(join(folder, name), `${JSON.stringify(value)}\n`);
   const plan = planOf(protocolNamed('raft'), 17, 2);
-  save('plan.json', { protocol: 'raft', workload: 'kv', commit: '', invariant: 'I-01', text: '', plan });
+  save('plan.json', { protocol: 'raft', workload: 'kv', commit: '', invariant: '', text: '', plan });
   save('links.json', links.map(withMeaning));
   save('simulated.json', simulatedComparison());
   for (const [name, line] of Object.entries(benchResults)) {
