@@ -5,10 +5,10 @@ import { root } from '../setup/repository.mjs';
 
 // Appends the CPU time of each test file to the list that .ci/run names.
 const list = process.env['TEST_CPU_LIST'];
-const file = expect.getState().testPath?.slice(root.length + 1);
+const file = expect.getState().testPath;
 if (list !== undefined) {
   const before = cpuSeconds();
-  afterAll(() => appendFileSync(list, `${(cpuSeconds() - before).toFixed(1)}\t${file}\n`));
+  afterAll(() => appendFileSync(list, `${(cpuSeconds() - before).toFixed(1)}\t${file?.slice(root.length + 1)}\n`));
 }
 
 /** The CPU time of this process. On Linux, the time of its children that have ended is included. */
