@@ -56,7 +56,7 @@ function setUp(): Scenario {
     delivery: 'fifo',
     setPeers: () => undefined,
     send: (_link: LinkId, _lane: string, chunks: Uint8Array[]) =>
-      sent.push(runtimeCodec.decode(parseFrame(Buffer.concat(chunks)).head)?.kind) > 0,
+      sent.push(runtimeCodec.decode(parseFrame(Buffer.concat(chunks))?.head ?? expect.unreachable())?.kind) > 0,
     closeLink: (link: LinkId) => closed.push(link),
     queuedBytes: () => 0,
   };
