@@ -32,7 +32,7 @@ test.skipIf(lacksEtcdctl || lacksRelease(release)).each(protocols)(
       await serve(n, [], version);
     };
     await restart(1);
-    const expectAllWrites = writerLoop(url(1));
+    const expectAllWrites = writerLoop(url(1), { pauseMs: 10 });
     await restart(2);
     expect((await ask(add(4))).stderr).toMatch(/E_VERSION: not known to run a version that can change members: n3\./u);
     expect((await ask('lease grant 60')).stderr).toMatch(/E_VERSION: .* older release: n3\. Upgrade it/u);
