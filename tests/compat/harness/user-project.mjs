@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import process from 'node:process';
@@ -25,8 +25,7 @@ export async function enterProject({ needsNewerNode = false } = {}) {
   const project = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-compat-')));
   cpSync(fixturesFolder, project, { recursive: true, filter: (path) => path !== dataFolder });
   for (const name of importedModules) link(fileURLToPath(new URL(name, import.meta.url)), join(project, name));
-  install(join(project, 'node_modules'));
-  writeNodeCommand(join(project, 'node_modules/.bin/node'), node);
+  install(join(project, 'node_modules'), node);
   mkdirSync(join(project, 'here'));
 
   const before = process.cwd();
@@ -58,21 +57,15 @@ export async function inProject(options, work) {
 }
 
 /** Links what `npm install` would provide. The package `quorate` is only assembled when it is installed, so it has just its manifest. */
-function install(modules) {
+function install(modules, node) {
   for (const folder of productFolders) {
     const { name, bin = {} } = readJson(folder, 'package.json');
     link(join(root, folder), join(modules, name));
     for (const [command, file] of Object.entries(bin)) link(join(root, folder, file), join(modules, '.bin', command));
   }
+  link(node, join(modules, '.bin/node'));
   link(join(root, 'package.json'), join(modules, 'quorate/package.json'));
   for (const tool of ['typescript', '@types/node']) link(join(root, 'node_modules', tool), join(modules, tool));
-}
-
-/** The suite starts hundreds of short-lived processes, which need less CPU time if V8 optimizes later and inlines less. */
-function writeNodeCommand(path, node) {
-  // Later versions of V8 refuse this flag.
-  const delay = node === process.execPath && process.versions.node.startsWith('20.') ? '--interrupt-budget=500000' : '';
-  writeFileSync(path, `#!/bin/sh\nexec "${node}" --max-inlined-bytecode-size-cumulative=200 ${delay} "$@"\n`, { mode: 0o755 });
 }
 
 function link(target, path) {

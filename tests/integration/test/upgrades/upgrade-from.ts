@@ -102,8 +102,7 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
 
 async function upgradeWithRollback(cell: Cell, program: string, { node, flags = [] }: LaunchOptions = {}): Promise<void> {
   const { subject } = cell;
-  // These processes serve only a few dozen requests each, so optimizing their code costs more than it saves.
-  const { cluster } = await planned(cell, { size: 3, node, nodeFlags: ['--no-opt'], flags: ['--snapshot-count=10', ...flags] });
+  const { cluster } = await planned(cell, { size: 3, node, flags: ['--snapshot-count=10', ...flags] });
   const old = { program };
   const [n1, n2, n3] = cluster.members;
   await cluster.serve(old);
