@@ -326,6 +326,7 @@ export class FileStorage implements Storage {
       for (const done of waiting) done(failed);
     };
     const release = (failed?: Failure): void => this.#unlock((unlockFailure) => finish(failed ?? unlockFailure));
+    this.#snapshots?.retire();
     this.#snapshots?.close();
     this.closeJournal((failed) => this.#reserve.close(() => release(failed)));
   }

@@ -160,6 +160,7 @@ class ReplicaSnapshots implements SnapshotStore {
 
   close(): void {
     this.#isClosed = true;
+    this.#store().retire();
     this.#closeFile();
   }
 

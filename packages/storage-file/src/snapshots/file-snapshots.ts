@@ -15,10 +15,14 @@ import {
 } from './snapshot-file.ts';
 import type { SnapshotContext, SnapshotFile } from './snapshot-file.ts';
 import { openSnapshotWriter } from './snapshot-writer.ts';
+import type { RevocableWriter } from './snapshot-writer.ts';
 
 /** A snapshot store with open files, which must be closed. */
 export interface FileSnapshotStore extends SnapshotStore {
+  /** Closes the file that was read last. The store stays usable. */
   close(): void;
+  /** Ends all writers, and keeps no file open from now on. A member that has stopped no longer takes the writer that it has asked for. */
+  retire(): void;
 }
 
 /** Creates a store that keeps each snapshot in a file `ID.snapshot`. An unfinished snapshot is called `ID.partial`. */
@@ -43,6 +47,8 @@ class FileSnapshots implements FileSnapshotStore {
   readonly #context: SnapshotContext;
   /** The ids of snapshots that this process is writing. */
   readonly #writing = new Set<string>();
+  readonly #writers = new Map<string, RevocableWriter>();
+  #retired: Failure | undefined;
   #progress: 'none' | 'finished' | 'recorded' = 'none';
   /** The snapshot that was read last. It stays open, because a peer fetches it chunk by chunk. */
   #reading: { readonly file: number; readonly snapshot: SnapshotFile } | undefined;
@@ -76,18 +82,22 @@ class FileSnapshots implements FileSnapshotStore {
   writer(meta: SnapshotMeta, resume: boolean, done: (writer: SnapshotWriter | Failure) => void): void {
     checkSnapshotMeta(meta);
     if (!isSafe(meta.id)) return done(badId(meta.id));
+    if (this.#retired !== undefined) return done(this.#retired);
     this.#writing.add(meta.id);
     // The writer may replace a file of the same id. Windows refuses that while the file is open, and POSIX would go on reading the old file.
     if (this.#reading?.snapshot.meta.id === meta.id) this.#stopReading();
     if (resume) this.#removePartials();
     const ended = (finished: boolean): void => {
       this.#writing.delete(meta.id);
+      this.#writers.delete(meta.id);
       if (!finished) return;
       if (this.#progress === 'none') this.#progress = 'finished';
       this.#removePartials();
     };
     openSnapshotWriter(this.#context, { meta, resume, ended }, (writer) => {
       if (isFailure(writer)) this.#writing.delete(meta.id);
+      else if (this.#retired === undefined) this.#writers.set(meta.id, writer);
+      else writer.revoke(this.#retired);
       done(writer);
     });
   }
@@ -101,7 +111,7 @@ class FileSnapshots implements FileSnapshotStore {
     if (this.#reading?.snapshot.meta.id === id) return this.#readBlocks(this.#reading, { offset, maxBytes }, done);
     this.#open(id, (opened) => {
       if (isFailure(opened)) return done(opened);
-      if (this.#writing.has(id))
+      if (this.#writing.has(id) || this.#retired !== undefined)
         return this.#readBlocks(opened, { offset, maxBytes }, (chunk, checksum) => {
           this.#context.disk.close(opened.file);
           done(chunk, checksum);
@@ -132,6 +142,11 @@ class FileSnapshots implements FileSnapshotStore {
 
   close(): void {
     this.#stopReading();
+  }
+
+  retire(): void {
+    this.#retired = failure('E_STOPPED', `the snapshots in ${this.#context.directory} are closed.`, 70);
+    for (const writer of this.#writers.values()) writer.revoke(this.#retired);
   }
 
   /** Removes unfinished snapshots when another is finished or downloaded. Until then they survive a restart, so that they can be resumed. */

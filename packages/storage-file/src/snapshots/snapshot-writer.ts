@@ -18,6 +18,12 @@ export interface WriterRequest {
   readonly ended: (finished: boolean) => void;
 }
 
+/** A writer that its store can end, whatever its caller does. */
+export interface RevocableWriter extends SnapshotWriter {
+  /** Like `abort`, but later calls fail with `cause`. A `finish` in progress goes on. */
+  revoke(cause: Failure): void;
+}
+
 /**
  * Opens `ID.partial` for writing. With `resume`, it continues the file that an earlier writer left, after recomputing its
  * checksums.
@@ -25,7 +31,7 @@ export interface WriterRequest {
 export function openSnapshotWriter(
   context: SnapshotContext,
   request: WriterRequest,
-  done: (writer: SnapshotWriter | Failure) => void,
+  done: (writer: RevocableWriter | Failure) => void,
 ): void {
   const { disk, directory } = context;
   const path = `${directory}/${request.meta.id}.partial`;
@@ -49,12 +55,13 @@ export function openSnapshotWriter(
   });
 }
 
-class FileSnapshotWriter implements SnapshotWriter {
+class FileSnapshotWriter implements RevocableWriter {
   offset = 0;
   readonly #context: SnapshotContext;
   readonly #request: WriterRequest;
   readonly #file: number;
   #closed = false;
+  #revoked: Failure | undefined;
   /** True while a write is in flight. The disk may accept it in several parts. */
   #writing = false;
   /** True after a failed write. */
@@ -93,6 +100,7 @@ class FileSnapshotWriter implements SnapshotWriter {
   }
 
   write(chunk: Uint8Array, done: Done): void {
+    if (this.#revoked !== undefined) return done(this.#revoked);
     invariant(!this.#closed && !this.#writing, 'the snapshot writer is closed, or another write is in flight');
     checkChunk(chunk, 'a chunk');
     this.#writing = true;
@@ -133,6 +141,7 @@ class FileSnapshotWriter implements SnapshotWriter {
   }
 
   finish(checksum: number, done: (result: SnapshotMeta | Failure) => void): void {
+    if (this.#revoked !== undefined) return done(this.#revoked);
     invariant(!this.#closed, 'the snapshot writer is closed');
     this.#closed = true;
     this.#afterSync(() => this.#seal(checksum, done));
@@ -175,6 +184,11 @@ class FileSnapshotWriter implements SnapshotWriter {
     this.#closed = true;
     this.#request.ended(false);
     if (!this.#writing) this.#close();
+  }
+
+  revoke(cause: Failure): void {
+    this.#revoked = cause;
+    this.abort();
   }
 
   #close(): void {
