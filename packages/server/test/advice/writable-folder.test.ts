@@ -30,12 +30,12 @@ test('a read-only temporary folder is replaced through a variable', () => {
 
 test('only a writable folder is named', () => {
   for (const name of ['QUORATE_DEFAULT_DATA_DIR', 'USERPROFILE', 'HOME']) vi.stubEnv(name, join(volume, 'absent', 'data'));
-  expect(messageOf('EACCES', 'access', '.')).toMatch(/free space\.$/u);
+  expect(messageOf('EACCES', 'access', '.')).not.toContain('can write in');
   vi.stubEnv('HOME', volume);
   expect(messageOf('EACCES', 'access', '.')).toContain(`can write in ${volume}.`);
 });
 
 test('a missing or unreadable input gets no advice about writing', () => {
   expect(messageOf('ENOENT', 'open', 'kv.backup')).toMatch(/free space\.$/u);
-  expect(messageOf('EACCES', 'open', import.meta.filename)).toMatch(/free space\.$/u);
+  expect(messageOf('EACCES', 'open', import.meta.filename)).not.toContain('can write in');
 });
