@@ -606,7 +606,7 @@ importers:
         specifier: workspace:^
         version: link:../lock
       '@quorate/member':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/member
       '@quorate/playground':
         specifier: workspace:^

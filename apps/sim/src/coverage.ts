@@ -129,7 +129,21 @@ const zooKeeperMarks = [
   'ephemerals ended by an expiry',
 ] as const;
 
-const mutationMarks = ['mutation threw halfway', 'repeated id answered', 'stale patch skipped'] as const;
+const mutationMarks = [
+  'mutation threw halfway',
+  'repeated id answered',
+  'stale patch skipped',
+  'state upgraded',
+  'patch after a command',
+  'command after a patch',
+  'patch applied by a member with commands',
+  'leader task paid',
+  'tenure ended with a payment in flight',
+  'watcher woken',
+  'watcher told of a gap',
+  'payment refused for memory',
+  'full state freed',
+] as const;
 
 const quiesceMarks = [
   'group quiesced',
@@ -231,7 +245,6 @@ export function marksOf(protocol: string, workload: string, quiesces = false): r
     ...(quiesces ? quiesceMarks : []),
   ];
   if (workload === 'kv-light') return all.filter((mark) => !overloadMarks.has(mark));
-  if (workload === 'mutations') return all.filter((mark) => mark !== 'duties of a cut-off leader ended in time');
   const isMissing = (mark: CoveragePoint): boolean =>
     plainOnlyMarks.has(mark) || (baseWorkload(workload) === 'shards' && mark.includes('older copy'));
   return runsOnNodes(workload) ? all.filter((mark) => !isMissing(mark)) : all;

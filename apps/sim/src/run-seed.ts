@@ -12,7 +12,7 @@ import type { ProtocolUnderTest } from './protocols.ts';
 import { protocolFor, quiesceObservers } from './quiesce/quiescing-run.ts';
 import { scrubObservers } from './scrub/scrub-observers.ts';
 import { withScrub } from './scrub/with-scrub.ts';
-import { kvUnderTest, narrowUnderTest, partitionsUnderTest } from './services.ts';
+import { kvUnderTest, partitionsUnderTest } from './services.ts';
 import type { ServiceUnderTest } from './services.ts';
 import type { CheckedWorkload, UnknownCall } from './workloads/workload.ts';
 
@@ -43,8 +43,9 @@ export interface SeedReport extends SimulationResult {
 /** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. Pass the `service` unless it runs on plain members. */
 export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: number, service?: ServiceUnderTest): Plan {
   const plan = drawnPlan(protocol, seed, seconds);
-  // This workload adds the scrub and the engines itself, before it sets its limits.
-  if (service === narrowUnderTest) return service.adaptPlan?.(plan) ?? plan;
+  // These workloads change the limits and the load of a complete plan.
+  if (service?.name === 'kv-narrow' || service?.name === 'kv-light')
+    return service.adaptPlan?.(withEngines(withScrub(plan))) ?? plan;
   const adapted = withScrub(service?.adaptPlan?.(plan) ?? plan);
   // Engines come with crashes, which the time limit under a network partition does not allow for.
   if (service === partitionsUnderTest) return adapted;

@@ -4,7 +4,6 @@ import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
 import { encodeCommand, wholeState } from '@quorate/member/assembly';
 import type { Plan, SimulationContext } from '@quorate/simulator';
 import type { SimulatedService } from '@quorate/testing/seeds';
-import { withEngines } from './engines/with-engines.ts';
 import { lifecycleNames } from './lifecycle/lifecycle-plan.ts';
 import { scheduleNarrowLinks } from './narrow/narrow-links.ts';
 import { narrowPlan } from './narrow/narrow-plan.ts';
@@ -14,7 +13,6 @@ import { nodePlan } from './nodes/node-plan.ts';
 import { scheduleLastingPartition } from './partitions/lasting-partition.ts';
 import { partitionPlan } from './partitions/partition-plan.ts';
 import type { ProtocolUnderTest } from './protocols.ts';
-import { withScrub } from './scrub/with-scrub.ts';
 import { GroupsWorkload } from './workloads/groups/groups-workload.ts';
 import { appendCommand, ListMachine } from './workloads/groups/list-machine.ts';
 import { hashedHealthMachine } from './workloads/health/health-machine.ts';
@@ -24,9 +22,10 @@ import { encodeNoopTxn, encodeWholeRange } from './workloads/kv/kv-codec.ts';
 import { KvWorkload } from './workloads/kv/kv-workload.ts';
 import { lightPlan } from './workloads/light-plan.ts';
 import { LockWorkload } from './workloads/lock/lock-workload.ts';
-import { bankMachine } from './workloads/mutations/bank.ts';
+import { bankMachine } from './workloads/mutations/bank-machine.ts';
+import { bankPlan } from './workloads/mutations/bank-plan.ts';
 import { MutationsWorkload } from './workloads/mutations/mutations-workload.ts';
-import type { EarlyAnswer } from './workloads/mutations/mutations-workload.ts';
+import type { MutationBugs } from './workloads/mutations/mutations-workload.ts';
 import { withRecovery } from './workloads/recovery/with-recovery.ts';
 import { shardPlan } from './workloads/shards/shard-plan.ts';
 import { ShardsWorkload } from './workloads/shards/shards-workload.ts';
@@ -113,24 +112,20 @@ export function shardsUnderTest(bugs: ShardBugs = {}): ServiceUnderTest {
 }
 
 /** Returns the service of a plain state with mutations. */
-export function mutationsUnderTest(earlyAnswer?: EarlyAnswer): ServiceUnderTest {
+export function mutationsUnderTest(bugs: MutationBugs = {}): ServiceUnderTest {
   return {
     name: 'mutations',
     seconds: 20,
-    // A patch fills the smallest message that plans allow. At the full rate, a member that lags would fall ever further behind.
-    adaptPlan: (plan) => ({
-      ...plan,
-      workload: { ...plan.workload, operationsPerSecond: Math.max(plan.workload.operationsPerSecond / 4, 20) },
-    }),
+    adaptPlan: bankPlan,
     // The workload assembles the members, with the random numbers of its seed.
-    stateMachine: () => bankMachine(() => 0.5),
+    stateMachine: () => bankMachine(() => 0.5, { version: 1, hasCommands: false }),
     // A call that ran twice has two different patches, so the workload checks this itself.
     isUnique: () => false,
     wholeRead: () => wholeState,
     loadCommand: (ordinal, bytes) => encodeCommand({ type: 'load', text: `${ordinal} `.padEnd(bytes, '.') }),
     workload(scene, protocol) {
       invariant(protocol !== undefined, 'the members need a protocol');
-      return new MutationsWorkload(scene, protocol, earlyAnswer);
+      return new MutationsWorkload(scene, protocol, bugs);
     },
   };
 }
@@ -167,7 +162,7 @@ export const narrowUnderTest: ServiceUnderTest = {
   ...kvUnderTest,
   name: 'kv-narrow',
   seconds: 20,
-  adaptPlan: (plan) => narrowPlan(withEngines(withScrub(plan))),
+  adaptPlan: narrowPlan,
   workload(scene) {
     const workload = new KvWorkload(scene);
     scheduleNarrowLinks(scene, workload);

@@ -50,6 +50,7 @@ test.each([
   [5, 'lock'],
   [8, 'lock'],
   [8, 'health'],
+  [5, 'mutations'],
 ])('seed %i of the %s workload gives the same run every time', async (seed, workload) => {
   const { failures, runs } = await performSeed(serviceSubject(raft, workload), task(seed, workload));
   expect(runs).toBe(2);

@@ -27,6 +27,7 @@ export type { OpenedEngine } from './engine/reading-context.ts';
 export { sha256 } from '@noble/hashes/sha2.js';
 export { findDamage } from './repair/find-damage.ts';
 export { ClientChanges } from './changes/client-changes.ts';
+export { observeReplica } from './changes/observe-replica.ts';
 export { holdWatch } from './changes/hold-watch.ts';
 export { TimeSlices } from './changes/waiting.ts';
 export { decodeResult, encodeQuery, rethrowWithAdvice } from './queries/query-messages.ts';

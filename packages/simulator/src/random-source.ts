@@ -56,7 +56,7 @@ function finish(hash: number): number {
 
 /**
  * One number for each use of the random source, so that no two uses share random numbers. Never renumber them: that would change
- * the run of every seed.
+ * the run of every saved plan.
  */
 export const drawKinds = {
   plan: 1,

@@ -3,7 +3,7 @@ import { ring } from '../src/faults/partitions.ts';
 import { drawPlan } from '../src/plan/draw-plan.ts';
 import { createRandomSource } from '../src/random-source.ts';
 
-test.each([1, 1_000_001, 5_000_001])('the calm plan of seed %i has no faults', (seed) => {
+test.each([1, 2, 3])('the calm plan of seed %i has no faults', (seed) => {
   const draw = (calm: boolean) => drawPlan(createRandomSource(seed), { seed, chaosMs: 60_000, needsFifo: false, calm });
   expect(draw(false).actions).not.toEqual([]);
   expect(draw(true)).toMatchObject({ actions: [], enabled: [], wipesMajority: false, heartbeatMs: draw(false).heartbeatMs });

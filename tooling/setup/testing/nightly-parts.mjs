@@ -36,7 +36,7 @@ export const nightlyParts = [
     'tests/integration/test/partitions/',
     'tooling/mutation/',
   ),
-  files('simulator', 'apps/sim/test/seeds', 'apps/sim/test/injected-bugs/', 'apps/sim/test/scenarios/'),
+  files('simulator', 'apps/sim/test/injected-bugs/', 'apps/sim/test/scenarios/'),
   files('nodes', 'apps/sim/test/workloads/'),
   files('lifecycle', 'apps/sim/test/lifecycle/'),
   files('table', 'apps/table/'),

@@ -16,6 +16,7 @@ import { runName } from '../services.ts';
 import { anySubjectOf, runPlan, tracePlan } from '../subject.ts';
 import type { AnySubject } from '../subject.ts';
 import { traceText } from '../trace/trace-format.ts';
+import { drawnFaults } from './drawn-faults.ts';
 import type { Answer, Failure, ScenarioAnswer, ScenarioTask, SeedAnswer, SeedTask, Task } from './task.ts';
 
 /** The configs that this thread has loaded, by path. */
@@ -76,7 +77,13 @@ export async function performSeed(subject: AnySubject, task: SeedTask): Promise<
   const { seed, ending, events, virtualMs, committed, operations, partitions, unknownPartitions, faults, marks } = report;
   const numbers = { seed, ending, events, virtualMs, committed, operations, partitions, unknownPartitions, faults, marks };
   const trace = failures.length === 0 ? '' : await writeTrace(subject, plan, task);
-  return { kind: 'seed', ...numbers, runs: twice ? 2 : 1, failures: failures.map((failure) => ({ ...failure, trace })) };
+  return {
+    kind: 'seed',
+    ...numbers,
+    drawn: drawnFaults(plan),
+    runs: twice ? 2 : 1,
+    failures: failures.map((failure) => ({ ...failure, trace })),
+  };
 }
 
 async function writeTrace(

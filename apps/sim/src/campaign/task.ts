@@ -3,6 +3,7 @@ import type { FaultKind, InvariantName, Plan, SimulationResult, Violation } from
 import type { CoverageCounts } from '../coverage.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
 import type { SubjectNames } from '../subject.ts';
+import type { DrawnFaults } from './drawn-faults.ts';
 
 /** One piece of work for a thread, as plain data. */
 export type Task = SeedTask | InjectedBugTask | PlanTask | ScenarioTask;
@@ -55,6 +56,8 @@ export interface SeedAnswer {
   readonly partitions: number;
   readonly unknownPartitions: number;
   readonly faults: Readonly<Record<FaultKind, number>>;
+  /** Absent if the run has ended its thread. */
+  readonly drawn?: DrawnFaults;
   readonly marks: CoverageCounts;
   /** How often the seed was run: 1 or 2. */
   readonly runs: number;

@@ -22,6 +22,7 @@ export class Totals {
   unknownPartitions = 0;
   failedSeeds = 0;
   readonly faults: Record<FaultKind, number> = noFaults();
+  readonly drawn: Record<string, number> = {};
   readonly marks: CoverageCounts = noMarks();
   /** The failures of the lowest seeds, in their order. */
   failures: readonly Failure[] = [];
@@ -39,13 +40,17 @@ export class Totals {
 
   /** Adds the figures that the result of a seed and the report of a shard have in common. */
   addCounts(
-    counts: Pick<SeedAnswer, 'committed' | 'operations' | 'partitions' | 'unknownPartitions' | 'faults' | 'marks' | 'failures'>,
+    counts: Pick<
+      SeedAnswer,
+      'committed' | 'operations' | 'partitions' | 'unknownPartitions' | 'faults' | 'drawn' | 'marks' | 'failures'
+    >,
   ): void {
     this.committed += counts.committed;
     this.operations += counts.operations;
     this.partitions += counts.partitions;
     this.unknownPartitions += counts.unknownPartitions;
     for (const kind of faultKinds) this.faults[kind] += counts.faults[kind];
+    for (const [kind, count] of Object.entries(counts.drawn ?? {})) this.drawn[kind] = (this.drawn[kind] ?? 0) + count;
     for (const mark of marks) this.marks[mark] += counts.marks[mark];
     if (counts.failures.length === 0) return;
     // Threads and shards finish in any order, which must not decide what is kept.

@@ -4,12 +4,12 @@ import { baselinePlan } from '../injected-bugs/baseline-plan.ts';
 import { hasScenario } from '../scrub/with-scrub.ts';
 import { pick } from '../workloads/pick.ts';
 
-/** Puts states on disk in all seeds from 50,000,000 to 59,999,999, and in a quarter of those from 100,000,000, which campaigns draw. */
+/** Puts states on disk in one plan in four. */
 export function withEngines(plan: Plan): Plan {
   const { seed, voters, learners, spares = 0, electionTimeoutMs } = plan;
   const next = createRandomSource(seed).stream(drawKinds.engine, 1);
-  if (!(seed >= 50_000_000 && seed < 60_000_000) && !(seed >= 100_000_000 && next() < 0.25)) return plan;
-  if (plan.nodes === undefined && next() < 0.08)
+  if (next() >= 0.25) return plan;
+  if (plan.nodes === undefined && voters === 3 && next() < 0.2)
     return slowTransferPlan(plan, { member: pick([1, 2, 3, 3], next()), afterMs: 150 + next() * 400 });
   const kinds = pick([[1], [1, 1, 0], [1, 1, 0, 2, 3]], next());
   const isCalm = hasScenario(plan);

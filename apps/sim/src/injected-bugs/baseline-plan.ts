@@ -1,12 +1,18 @@
 import type { Plan } from '@quorate/simulator';
 
+/** Returns a plan without the scrub, states on disk and deploys. */
+export function withoutFeatures({ scrubIntervalMs: _scrub, engines: _engines, program: _program, ...plan }: Plan): Plan {
+  return plan;
+}
+
 /**
  * Reduces a plan to three voters with ordinary disks and links, and no faults other than those in `change`, so that a bug shows
  * up reliably.
  */
 export function baselinePlan(plan: Plan, change: Partial<Plan> = {}): Plan {
   return {
-    ...plan,
+    ...withoutFeatures(plan),
+    ...(plan.nodes === undefined && { spares: 0 }),
     voters: 3,
     learners: 0,
     delivery: 'fifo',

@@ -3,10 +3,11 @@ import { kvUnderTest } from '../services.ts';
 import { commitGate, hastyRead, sendGates } from './core-bugs.ts';
 import { damageBugs } from './damage-bugs.ts';
 import { engineBugs } from './engine-bugs.ts';
+import { expectedInvariants } from './expected-invariants.ts';
 import { groupBugs } from './group-bugs.ts';
 import { halfFailureBugs } from './half-failure-bugs.ts';
 import { healthBugs } from './health-bugs.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { InjectedBug, KnownBug } from './injected-bug.ts';
 import { forgottenCommand, kvBugs } from './kv-bugs.ts';
 import { readBugs, workInVain } from './load-bugs.ts';
 import { lockBugs } from './lock-bugs.ts';
@@ -25,11 +26,10 @@ import { doubleVote, durableEarly, keptTail } from './storage-bugs.ts';
 import { incarnationsNotCompared, lostFrame, swappedFrames } from './transport-bugs.ts';
 import { znodeBugs } from './znode-bugs.ts';
 
-/**
- * All known bugs that can be injected. `quorate-sim run` injects one of them first, and runs no seeds unless an invariant detects
- * it.
- */
-export const injectedBugs: readonly InjectedBug[] = [
+/** The range is wide, so that a change of timing only moves the seed that reveals a bug. */
+const searchedSeeds = Array.from({ length: 200 }, (_, i) => i + 1);
+
+const knownBugs: readonly KnownBug[] = [
   durableEarly,
   sendGates,
   commitGate,
@@ -62,6 +62,16 @@ export const injectedBugs: readonly InjectedBug[] = [
   ...diskPartitionBugs,
   ...mutationBugs,
 ];
+
+/**
+ * All known bugs that can be injected. `quorate-sim run` injects one of them first, and runs no seeds unless an invariant detects
+ * it.
+ */
+export const injectedBugs: readonly InjectedBug[] = knownBugs.map(({ suits = () => true, ...bug }) => ({
+  ...bug,
+  seeds: searchedSeeds.filter(suits),
+  invariants: expectedInvariants[bug.name] ?? [],
+}));
 
 /** Returns the injected bugs that apply to a protocol and a workload. */
 export function injectedBugsFor(protocol: string, workload: string): readonly InjectedBug[] {

@@ -1,10 +1,10 @@
 import type { ReadResult } from '@quorate/interface';
 import { baselinePlan } from './baseline-plan.ts';
 import { decorateCore } from './decorate.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 /** Messages do not wait for the write that they depend on: a member sends a vote or an acknowledgement that its disk may lose. */
-export const sendGates: InjectedBug = {
+export const sendGates: KnownBug = {
   name: 'send-gates',
   text: 'a core sends messages without waiting for the writes that they depend on',
   plants: () => ({
@@ -16,7 +16,6 @@ export const sendGates: InjectedBug = {
         },
       })),
   }),
-  seeds: [1, 2, 3],
   seconds: 5,
   change: (plan) => baselinePlan(plan, { disk: { sectorBytes: 512, writeMs: 0.05, syncMs: 5, tornSectors: 0 } }),
 };
@@ -29,7 +28,7 @@ const restartsDuringCommits = [1000, 2000, 3000, 4000].map(
 /**
  * The commit index does not wait for the member's own disk, so the member answers a client with an entry that it may still lose.
  */
-export const commitGate: InjectedBug = {
+export const commitGate: KnownBug = {
   name: 'commit-gate',
   text: 'a core lets entries be applied before this member’s own disk holds them',
   plants: () => ({
@@ -41,14 +40,13 @@ export const commitGate: InjectedBug = {
         },
       })),
   }),
-  seeds: [1, 2, 3],
   seconds: 5,
   change: (plan) =>
     baselinePlan(plan, { disk: { sectorBytes: 512, writeMs: 0.05, syncMs: 5, tornSectors: 0 }, actions: restartsDuringCommits }),
 };
 
 /** A member answers reads from its own state without asking a quorum: a deposed leader or a slow follower returns old values. */
-export const hastyRead: InjectedBug = {
+export const hastyRead: KnownBug = {
   name: 'hasty-read',
   text: 'a core answers reads at its own commit index without asking a quorum',
   plants: () => ({
@@ -74,7 +72,6 @@ export const hastyRead: InjectedBug = {
         };
       }),
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: (plan) =>
     baselinePlan(plan, {

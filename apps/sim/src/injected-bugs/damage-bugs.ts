@@ -4,7 +4,7 @@ import type { Action, Assembly, SimMedium } from '@quorate/simulator';
 import { simulationSetup } from '@quorate/testing/seeds';
 import { kvUnderTest } from '../services.ts';
 import { baselinePlan } from './baseline-plan.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 const flips = (atMs: number): Action => ({ atMs, kind: 'bit-rot', member: 1, peer: 1, forMs: 50, amount: 4 });
 
@@ -30,7 +30,7 @@ function endingAtDamage(disk: Disk, medium: SimMedium): Disk {
 }
 
 /** Bugs in the handling of a damaged disk. */
-export const damageBugs: readonly InjectedBug[] = [
+export const damageBugs: readonly KnownBug[] = [
   {
     name: 'damage-as-torn',
     text: 'recovery takes a damaged batch for a torn write, and discards it with all later ones',
@@ -45,7 +45,6 @@ export const damageBugs: readonly InjectedBug[] = [
       },
     },
     plants: () => ({}),
-    seeds: [1, 2, 3, 4, 5, 6],
     seconds: 1,
     change: (plan) => baselinePlan(plan, { atlas: [1], actions: [flips(800), { ...flips(810), kind: 'kill' }] }),
   },
@@ -64,7 +63,6 @@ export const damageBugs: readonly InjectedBug[] = [
         return storage;
       },
     }),
-    seeds: [1, 2, 3, 4, 5, 6, 7, 8],
     seconds: 2,
     change: (plan) =>
       baselinePlan(plan, {

@@ -2,11 +2,11 @@ import { lockCommandCodec, lockReplyCodec } from '@quorate/codec-protobuf/lock';
 import type { LockCommand, LockReply } from '@quorate/codec-protobuf/lock';
 import type { ApplySink, Stamp, StateMachine, Tenure } from '@quorate/interface';
 import { decodeLockReply, lockStateMachine } from '@quorate/lock/state-machine';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 import { baselinePlan } from './baseline-plan.ts';
 
 /** Changes a plan so that clients take locks constantly and there are no faults. Any violation then comes from the service. */
-export const busyLocks: InjectedBug['change'] = (plan) =>
+export const busyLocks: KnownBug['change'] = (plan) =>
   baselinePlan(plan, { workload: { clients: 6, operationsPerSecond: 200, keys: 6 }, nodeShare: 0, actions: [] });
 
 /** Returns the state machine with some of its methods replaced. */

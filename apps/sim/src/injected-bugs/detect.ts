@@ -1,6 +1,5 @@
 import { invariant } from '@quorate/interface';
 import type { Violation } from '@quorate/simulator';
-import { withoutWindows } from '@quorate/simulator/internal';
 import { nodeCrc32 } from '../node-crc32.ts';
 import type { ProtocolUnderTest } from '../protocols.ts';
 import { planOf, runSeed } from '../run-seed.ts';
@@ -17,16 +16,16 @@ export interface BugDetectionReport {
   readonly runs: number;
 }
 
-/** Runs the bug's seeds, with the bug injected, until an invariant is violated. Throws if the bug names an unknown workload. */
+/** Runs the bug's seeds, with the bug injected, until one of its invariants is violated. Throws if the bug names an unknown workload. */
 export function detectInjectedBug(protocol: ProtocolUnderTest, bug: InjectedBug): BugDetectionReport {
   const service = bug.service ?? serviceNamed(bug.workload ?? kvUnderTest.name);
   invariant(service !== undefined, 'the injected bug names an unknown workload');
   let runs = 0;
   for (const seed of bug.seeds) {
     runs += 1;
-    // Held files would shift the timing for which the bug's seeds were chosen.
-    const plan = bug.change(withoutWindows(planOf(protocol, seed, bug.seconds, service)));
-    const found = runSeed({ protocol, service, plan, plants: bug.plants(), crc32: nodeCrc32 }).violations[0];
+    const plan = bug.change(planOf(protocol, seed, bug.seconds, service));
+    const { violations } = runSeed({ protocol, service, plan, plants: bug.plants(), crc32: nodeCrc32 });
+    const found = violations.find((violation) => bug.invariants?.includes(violation.invariant) ?? true);
     if (found !== undefined) return { plant: bug.name, text: bug.text, found, seed, runs };
   }
   return { plant: bug.name, text: bug.text, found: undefined, seed: bug.seeds[0] ?? 0, runs };

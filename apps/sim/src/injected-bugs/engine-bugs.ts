@@ -4,7 +4,7 @@ import type { Action, EnginesPlan, Plan } from '@quorate/simulator';
 import { ModelEngine } from '../engines/model-engine.ts';
 import { slowTransferPlan } from '../engines/with-engines.ts';
 import { baselinePlan } from './baseline-plan.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 const slowEngines: EnginesPlan = { fromIncarnation: [1, 1, 1], delayMs: 40, capacity: 1, failureRate: 0, wrongDataRate: 0 };
 
@@ -17,7 +17,7 @@ export function crashingEngines(plan: Plan, change: Partial<EnginesPlan> = {}): 
   });
 }
 
-function inEngines(change: (engine: ModelEngine, machine: StateMachine) => void): InjectedBug['plants'] {
+function inEngines(change: (engine: ModelEngine, machine: StateMachine) => void): KnownBug['plants'] {
   return () => ({
     machine(machine) {
       if (machine.durable instanceof ModelEngine) change(machine.durable, machine);
@@ -35,11 +35,11 @@ function noteRecovery(journal: Journal, note: (recovered: Recovered) => void): v
     });
 }
 
-const crashes = { seeds: [1, 2, 3, 4, 5, 6], seconds: 2, change: crashingEngines };
-const transfer = { seeds: [1, 2, 3], seconds: 3, change: slowTransferPlan };
+const crashes = { seconds: 2, change: crashingEngines };
+const transfer = { seconds: 3, change: slowTransferPlan };
 
 /** Bugs of a state on disk. */
-export const engineBugs: readonly InjectedBug[] = [
+export const engineBugs: readonly KnownBug[] = [
   {
     ...crashes,
     name: 'mark-before-sync',

@@ -2,8 +2,10 @@ import { ConsensusError } from '@quorate/interface';
 import type { IndexRange, SharedStorage } from '@quorate/interface';
 import type { Plan } from '@quorate/simulator';
 import type { NodeBugs } from '../nodes/node-cluster.ts';
+import { endsWithStaleCopy } from '../nodes/recovery.ts';
 import { groupsUnderTest } from '../services.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import { withoutFeatures } from './baseline-plan.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 /** The private part of the file storage that decides which entries its journal copies. */
 interface Relocating {
@@ -13,7 +15,7 @@ interface Relocating {
 /** Three nodes in three regions, without faults other than those in `change`. */
 export function calmNodes(plan: Plan, change: Partial<Plan> = {}): Plan {
   return {
-    ...plan,
+    ...withoutFeatures(plan),
     learners: 0,
     electionTimeoutMs: 300,
     heartbeatMs: 100,
@@ -26,7 +28,7 @@ export function calmNodes(plan: Plan, change: Partial<Plan> = {}): Plan {
 }
 
 /** Returns a bug that the workload of groups reveals. */
-export function nodeBug(bug: Pick<InjectedBug, 'name' | 'text' | 'seeds' | 'seconds' | 'change'>, bugs: NodeBugs): InjectedBug {
+export function nodeBug(bug: Pick<KnownBug, 'name' | 'text' | 'suits' | 'seconds' | 'change'>, bugs: NodeBugs): KnownBug {
   return { ...bug, workload: 'groups', service: groupsUnderTest(() => bugs), plants: () => ({}) };
 }
 
@@ -48,12 +50,11 @@ function whenOpen(change: (storage: SharedStorage) => void): NodeBugs {
 const fault = { peer: 1, amount: 0.5 };
 
 /** Bugs in the parts that the groups of a node share. */
-export const groupBugs: readonly InjectedBug[] = [
+export const groupBugs: readonly KnownBug[] = [
   nodeBug(
     {
       name: 'replica-created-again',
       text: 'a restarted node obeys an older directory than it has acted on, so it deletes a replica and creates it again',
-      seeds: [2, 3, 4, 5],
       seconds: 6,
       // The commit index of the directory's last entry is not on the disk yet, and the node cannot ask the others.
       change: (plan) =>
@@ -71,8 +72,6 @@ export const groupBugs: readonly InjectedBug[] = [
     {
       name: 'stale-journal-copy',
       text: 'the shared journal copies entries from an old segment although they were replaced or dropped since it read them',
-      // About one seed in five reveals this bug, and the first one listed does.
-      seeds: [9, 10, 11, 12, 13, 14, ...Array.from({ length: 24 }, (_, i) => i + 16)],
       seconds: 6,
       change: (plan) =>
         calmNodes(plan, {
@@ -99,7 +98,6 @@ export const groupBugs: readonly InjectedBug[] = [
     {
       name: 'early-deletion',
       text: 'a leader reports a move as complete before the final configuration, so the leaving replica is deleted while it votes',
-      seeds: [1, 2, 3, 4],
       seconds: 4,
       change: (plan) =>
         calmNodes(plan, {
@@ -126,7 +124,6 @@ export const groupBugs: readonly InjectedBug[] = [
     {
       name: 'repeated-call',
       text: 'a call whose outcome is unknown counts as not applied, so it may be sent again',
-      seeds: [1, 2, 3, 4],
       seconds: 4,
       change: (plan) =>
         calmNodes(plan, { actions: [{ ...fault, atMs: 1500, kind: 'delay', member: 1, forMs: 2000, amount: 30 }] }),
@@ -146,7 +143,6 @@ export const groupBugs: readonly InjectedBug[] = [
     {
       name: 'never-quiescent',
       text: 'idle groups keep sending heartbeats',
-      seeds: [2, 3, 4],
       seconds: 2,
       change: (plan) => calmNodes(plan, { workload: { clients: 1, operationsPerSecond: 5, keys: 2 } }),
     },
@@ -156,7 +152,7 @@ export const groupBugs: readonly InjectedBug[] = [
     {
       name: 'uncounted-writes',
       text: 'a node does not tell its peers how much its groups have written, so they accept a stale copy of its data directory',
-      seeds: [3, 6],
+      suits: endsWithStaleCopy,
       seconds: 2,
       change: calmNodes,
     },

@@ -1,16 +1,17 @@
 import type { Plan } from '@quorate/simulator';
+import { halfFailureOf } from '../nodes/half-failures.ts';
 import { calmNodes, nodeBug } from './group-bugs.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 const change = (plan: Plan): Plan => calmNodes(plan, { workload: { clients: 1, operationsPerSecond: 10, keys: 5 } });
 
-/** Bugs in working around cut links and hanging disks. Their seeds are those in which `HalfFailures` injects that fault. */
-export const halfFailureBugs: readonly InjectedBug[] = [
+/** Bugs in working around cut links and hanging disks. */
+export const halfFailureBugs: readonly KnownBug[] = [
   nodeBug(
     {
       name: 'relay-after-unknown',
       text: 'a node whose replica is cut off from its leader relays a command whose outcome is unknown',
-      seeds: [1, 9, 17, 25, 33, 41, 49, 57],
+      suits: (seed) => halfFailureOf(seed) === 'cut link',
       seconds: 2,
       change,
     },
@@ -30,7 +31,7 @@ export const halfFailureBugs: readonly InjectedBug[] = [
     {
       name: 'stalled-node-beats',
       text: 'a node whose disk hangs keeps its connections, so its replicas are never replaced',
-      seeds: [5, 13],
+      suits: (seed) => halfFailureOf(seed) === 'hanging disk',
       seconds: 2,
       change,
     },

@@ -7,16 +7,15 @@ import { commandOf, hashedHealthMachine } from '../workloads/health/health-machi
 import { HealthWorkload } from '../workloads/health/health-workload.ts';
 import { baselinePlan } from './baseline-plan.ts';
 import { decorateMachine, withFastClock } from './decorate-machine.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 /** The members suffer no faults in these runs, but the services and the Redis servers do. */
 const common = {
   workload: 'health',
   plants: () => ({}),
-  seeds: [1, 2, 3, 4, 5, 6, 7, 8],
   seconds: 6,
   change: (plan) => baselinePlan(plan, { workload: { clients: 3, operationsPerSecond: 40, keys: 3 } }),
-} satisfies Partial<InjectedBug>;
+} satisfies Partial<KnownBug>;
 
 /** Returns the service with a state machine that passes each command to `around`, which may change it, or the state. */
 function aroundCommands(
@@ -32,7 +31,7 @@ function aroundCommands(
   return { ...healthUnderTest, stateMachine };
 }
 
-const stolenKey: InjectedBug = {
+const stolenKey: KnownBug = {
   ...common,
   name: 'stolen-key',
   text: 'an acquire takes a key that another session holds',
@@ -44,7 +43,7 @@ const stolenKey: InjectedBug = {
   }),
 };
 
-const noLockDelay: InjectedBug = {
+const noLockDelay: KnownBug = {
   ...common,
   name: 'no-lock-delay',
   text: 'the keys of a session that has ended can be acquired at once',
@@ -53,7 +52,7 @@ const noLockDelay: InjectedBug = {
   ),
 };
 
-const singleTtl: InjectedBug = {
+const singleTtl: KnownBug = {
   ...common,
   name: 'single-ttl',
   text: 'a session expires after its TTL, not after twice that time',
@@ -62,7 +61,7 @@ const singleTtl: InjectedBug = {
   }),
 };
 
-const reusedEpoch: InjectedBug = {
+const reusedEpoch: KnownBug = {
   ...common,
   name: 'reused-epoch',
   text: 'a switch names a new primary without raising the epoch',
@@ -73,18 +72,16 @@ const reusedEpoch: InjectedBug = {
   }),
 };
 
-const endlessPlan: InjectedBug = {
+const endlessPlan: KnownBug = {
   ...common,
   name: 'endless-plan',
-  seeds: [5, 6, 7, 8, 9, 10, 11, 12],
   text: 'a plan whose candidate has failed is never dropped',
   service: aroundCommands((command, apply) => apply(command.op === 'dropPlan' ? { ...command, revision: -1 } : command)),
 };
 
-const stuckCheck: InjectedBug = {
+const stuckCheck: KnownBug = {
   ...common,
   name: 'stuck-check',
-  seeds: [2, 3, 4, 5],
   text: 'a check that has passed once never becomes critical again',
   service: aroundCommands((command, apply) =>
     apply(command.op === 'setCheckStatus' && command.status === 'critical' ? { ...command, registration: -1 } : command),
@@ -102,10 +99,9 @@ const promotingAgent: typeof startAgent = (member, prober, dial) => {
   return agent;
 };
 
-const hastyPromotion: InjectedBug = {
+const hastyPromotion: KnownBug = {
   ...common,
   name: 'hasty-promotion',
-  seeds: [4, 5, 6, 7, 8],
   text: 'a member that finds the primary down promotes a replica before a plan is committed',
   service: { ...healthUnderTest, workload: (scene) => new HealthWorkload(scene, promotingAgent) },
 };
@@ -123,24 +119,22 @@ function misreadingInfo(alter: (text: string) => string): ServiceUnderTest {
   return { ...healthUnderTest, workload: (scene) => new HealthWorkload(scene, start) };
 }
 
-const needlessFailover: InjectedBug = {
+const needlessFailover: KnownBug = {
   ...common,
   name: 'needless-failover',
-  seeds: [15, 16, 17, 18],
   text: 'a Redis primary that has restarted from its append-only file is taken for empty',
   service: misreadingInfo((text) => text.replace('aof_enabled:1', 'aof_enabled:0')),
 };
 
-const blindDemotion: InjectedBug = {
+const blindDemotion: KnownBug = {
   ...common,
   name: 'blind-demotion',
-  seeds: [29, 43, 114],
   text: 'a second Redis primary is demoted whatever it holds',
   service: misreadingInfo((text) => text.replaceAll(/^(master_replid|master_repl_offset):.*/gmu, '$1:0')),
 };
 
 /** Bugs of the health-check service. */
-export const healthBugs: readonly InjectedBug[] = [
+export const healthBugs: readonly KnownBug[] = [
   stolenKey,
   noLockDelay,
   singleTtl,

@@ -1,4 +1,4 @@
-import type { Plan, BugInjectors } from '@quorate/simulator';
+import type { InvariantName, Plan, BugInjectors } from '@quorate/simulator';
 import type { ServiceUnderTest } from '../services.ts';
 
 /**
@@ -15,10 +15,18 @@ export interface InjectedBug {
   readonly text: string;
   /** Creates the injectors. It is called for each run, because they may have state. */
   readonly plants: () => BugInjectors;
-  /** The seeds of the runs that reveal the bug, tried in order; `seconds` is the length of each run, and `change` adapts its plan. */
+  /** The seeds that are tried, in order; `seconds` is the length of each run, and `change` adapts its plan. */
   readonly seeds: readonly number[];
   readonly seconds: number;
+  /** The search goes on until one of these invariants is violated. Default: any violation ends the search. */
+  readonly invariants?: readonly InvariantName[];
   /** The protocols that are not affected, because they never use the broken behaviour. */
   readonly harmlessUnder?: readonly string[];
   readonly change: (plan: Plan) => Plan;
+}
+
+/** A bug of the catalogue, which adds the seeds and the invariants. */
+export interface KnownBug extends Omit<InjectedBug, 'seeds' | 'invariants'> {
+  /** False for a seed whose run lacks the phase that the bug needs. Default: every seed is tried. */
+  readonly suits?: (seed: number) => boolean;
 }

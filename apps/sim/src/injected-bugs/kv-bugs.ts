@@ -5,10 +5,9 @@ import { kvUnderTest } from '../services.ts';
 import { KvWorkload } from '../workloads/kv/kv-workload.ts';
 import { baselinePlan } from './baseline-plan.ts';
 import { withFastClock } from './decorate-machine.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
-const runs: Pick<InjectedBug, 'seeds' | 'seconds' | 'change'> = {
-  seeds: [1, 2, 3],
+const runs: Pick<KnownBug, 'seconds' | 'change'> = {
   seconds: 4,
   change: (plan) => baselinePlan(plan, { workload: { clients: 2, operationsPerSecond: 40, keys: 3 } }),
 };
@@ -25,12 +24,12 @@ class DroppingHub extends WatchHub {
   }
 }
 
-function underTenure(change: (tenure: Tenure) => Tenure): InjectedBug['plants'] {
+function underTenure(change: (tenure: Tenure) => Tenure): KnownBug['plants'] {
   return () => ({ machine: (machine) => ({ ...machine, duties: (tenure) => machine.duties?.(tenure && change(tenure)) }) });
 }
 
 /** Bugs of watches and leases. */
-export const kvBugs: readonly InjectedBug[] = [
+export const kvBugs: readonly KnownBug[] = [
   {
     ...runs,
     name: 'dropped-events',
@@ -53,7 +52,7 @@ export const kvBugs: readonly InjectedBug[] = [
 ];
 
 /** The store of one member skips one command: from then on its state differs although its log is the same. */
-export const forgottenCommand: InjectedBug = {
+export const forgottenCommand: KnownBug = {
   name: 'forgotten-command',
   text: 'the state machine of member 2 skips one command',
   plants: () => ({
@@ -77,7 +76,6 @@ export const forgottenCommand: InjectedBug = {
       };
     },
   }),
-  seeds: [2, 3, 4],
   seconds: 10,
   change: (plan) => baselinePlan(plan),
 };

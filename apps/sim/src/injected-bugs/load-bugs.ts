@@ -2,7 +2,7 @@ import type { AnswerReader, StateMachine } from '@quorate/interface';
 import type { Plan } from '@quorate/simulator';
 import { baselinePlan } from './baseline-plan.ts';
 import { decorateMachine } from './decorate-machine.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 /** Clients read the whole state while others write. */
 const largeReads = (plan: Plan): Plan =>
@@ -37,13 +37,12 @@ function wholeOf(machine: StateMachine, request: Uint8Array): Uint8Array {
 }
 
 /** Bugs in streamed responses. */
-export const readBugs: readonly InjectedBug[] = [
+export const readBugs: readonly KnownBug[] = [
   {
     name: 'read-in-one-turn',
     text: 'a member reads the whole state in one turn, and sends no heartbeats meanwhile',
     // The wrapper drops `read`, so the replica has to use `query`.
     plants: () => ({ machine: (machine) => decorateMachine(machine, {}) }),
-    seeds: [1, 2, 3],
     seconds: 8,
     change: largeReads,
   },
@@ -51,7 +50,6 @@ export const readBugs: readonly InjectedBug[] = [
     name: 'drifting-answer',
     text: 'the chunks of a streamed response reflect different points in time',
     plants: () => ({ machine: (machine) => decorateMachine(machine, { read: (request) => driftingAnswer(machine, request) }) }),
-    seeds: [1, 2, 3],
     seconds: 8,
     change: largeReads,
   },
@@ -61,11 +59,10 @@ export const readBugs: readonly InjectedBug[] = [
  * Members never shed load. Requests soon queue for longer than their timeout, and the members work for clients that have given
  * up.
  */
-export const workInVain: InjectedBug = {
+export const workInVain: KnownBug = {
   name: 'work-in-vain',
   text: 'members shed no load, and work on requests whose clients have timed out',
   plants: () => ({ limits: (limits) => ({ ...limits, waitMs: 3_600_000 }) }),
-  seeds: [1, 2],
   seconds: 15,
   change: (plan) =>
     baselinePlan(plan, {

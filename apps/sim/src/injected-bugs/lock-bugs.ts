@@ -2,10 +2,10 @@ import { lockCommandCodec } from '@quorate/codec-protobuf/lock';
 import type { Tenure } from '@quorate/interface';
 import { refusalOf } from '@quorate/lock/state-machine';
 import { busyLocks, decorateMachine, decorateReplies, withFastClock } from './decorate-machine.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 /** A holder receives the token of another holder's grant: the resource cannot distinguish the two. */
-const sharedTokens: InjectedBug = {
+const sharedTokens: KnownBug = {
   name: 'shared-tokens',
   workload: 'lock',
   text: 'every fourth grant is answered with the token of the previous grant',
@@ -22,13 +22,12 @@ const sharedTokens: InjectedBug = {
       });
     },
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: busyLocks,
 };
 
 /** The leader's clock runs fast, so sessions expire before their TTL has passed. */
-const hastyClock: InjectedBug = {
+const hastyClock: KnownBug = {
   name: 'hasty-clock',
   workload: 'lock',
   text: 'the clock with which the leader expires sessions runs four times too fast',
@@ -38,7 +37,6 @@ const hastyClock: InjectedBug = {
         duties: (tenure) => machine.duties?.(tenure === undefined ? undefined : withFastClock(tenure, 4)),
       }),
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: busyLocks,
 };
@@ -46,7 +44,7 @@ const hastyClock: InjectedBug = {
 /**
  * A lock stays taken forever after its holder's session expires. This violates only liveness: no client can get the lock again.
  */
-const endlessDelay: InjectedBug = {
+const endlessDelay: KnownBug = {
   name: 'endless-delay',
   workload: 'lock',
   text: 'the leader never ends a lock delay',
@@ -56,7 +54,6 @@ const endlessDelay: InjectedBug = {
         duties: (tenure) => machine.duties?.(tenure === undefined ? undefined : forgetful(tenure)),
       }),
   }),
-  seeds: [1, 2, 3, 4, 5, 6],
   seconds: 6,
   // Pause all clients until the end, so that their sessions expire and none of them force-releases the lock.
   change: (plan) => ({
@@ -75,7 +72,7 @@ function forgetful(tenure: Tenure): Tenure {
 }
 
 /** A request that has to be refused is answered with a grant and a plausible token. */
-const twoHolders: InjectedBug = {
+const twoHolders: KnownBug = {
   name: 'two-holders',
   workload: 'lock',
   text: 'every third rejected acquire is answered as granted',
@@ -89,10 +86,9 @@ const twoHolders: InjectedBug = {
       });
     },
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: busyLocks,
 };
 
 /** Bugs of a lock service. */
-export const lockBugs: readonly InjectedBug[] = [sharedTokens, hastyClock, endlessDelay, twoHolders];
+export const lockBugs: readonly KnownBug[] = [sharedTokens, hastyClock, endlessDelay, twoHolders];

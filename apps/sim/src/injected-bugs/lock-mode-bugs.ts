@@ -1,9 +1,9 @@
 import { LockMode } from '@quorate/codec-protobuf/lock';
 import { busyLocks, decorateCommands } from './decorate-machine.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 /** Readers hold a lock at the same time as a writer. */
-const readersBesideWriter: InjectedBug = {
+const readersBesideWriter: KnownBug = {
   name: 'readers-beside-writer',
   workload: 'lock',
   text: 'every third exclusive acquire is granted as a shared one',
@@ -15,13 +15,12 @@ const readersBesideWriter: InjectedBug = {
           : command,
       ]),
   }),
-  seeds: [6, 7, 8],
   seconds: 6,
   change: busyLocks,
 };
 
 /** A semaphore has one holder more than permits. */
-const surplusPermit: InjectedBug = {
+const surplusPermit: KnownBug = {
   name: 'surplus-permit',
   workload: 'lock',
   text: 'a semaphore grants one permit more than it has',
@@ -31,13 +30,12 @@ const surplusPermit: InjectedBug = {
         command.kind === 'acquire' && command.mode === LockMode.PERMIT ? { ...command, permits: command.permits + 1 } : command,
       ]),
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: busyLocks,
 };
 
 /** A client entered the lock twice and left it once. It believes that it still holds the lock, but another client has it. */
-const leftAtOnce: InjectedBug = {
+const leftAtOnce: KnownBug = {
   name: 'left-at-once',
   workload: 'lock',
   text: 'a lock that was entered twice is free when it was left once',
@@ -49,7 +47,6 @@ const leftAtOnce: InjectedBug = {
           : [command],
       ),
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: busyLocks,
 };
@@ -58,7 +55,7 @@ const leftAtOnce: InjectedBug = {
 const anotherRequest = 2 ** 40;
 
 /** A client that repeats a request because it received no answer gets two grants. */
-const retryRunsTwice: InjectedBug = {
+const retryRunsTwice: KnownBug = {
   name: 'retry-runs-twice',
   workload: 'lock',
   text: 'a retried request is treated as a new one',
@@ -70,7 +67,6 @@ const retryRunsTwice: InjectedBug = {
         return [isFirst ? command : { ...command, request: command.request + anotherRequest }];
       }),
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: busyLocks,
 };
@@ -78,7 +74,7 @@ const retryRunsTwice: InjectedBug = {
 /**
  * When the leader of an election resigns, the next candidate is granted the leadership and loses it at once, but goes on waiting for it.
  */
-const candidatePassedOver: InjectedBug = {
+const candidatePassedOver: KnownBug = {
   name: 'candidate-passed-over',
   workload: 'lock',
   text: 'the next candidate is skipped when the leader of an election resigns',
@@ -90,13 +86,12 @@ const candidatePassedOver: InjectedBug = {
           : [command],
       ),
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: busyLocks,
 };
 
 /** Bugs in shared locks, semaphores, re-entrant locks, retries and elections. */
-export const lockModeBugs: readonly InjectedBug[] = [
+export const lockModeBugs: readonly KnownBug[] = [
   readersBesideWriter,
   surplusPermit,
   leftAtOnce,

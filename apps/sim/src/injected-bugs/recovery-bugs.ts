@@ -1,11 +1,11 @@
 import { lockStateMachine, sessionKeyCommands } from '@quorate/lock/state-machine';
 import type { LockStateMachine, PresentedKey } from '@quorate/lock/state-machine';
 import { LockWorkload } from '../workloads/lock/lock-workload.ts';
-import { withRecovery } from '../workloads/recovery/with-recovery.ts';
+import { recoveryOf, withRecovery } from '../workloads/recovery/with-recovery.ts';
 import { lockUnderTest } from '../services.ts';
 import type { ServiceUnderTest } from '../services.ts';
 import { busyLocks } from './decorate-machine.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 /** The lock service, with a bug in the members of its recovered clusters. */
 function recoveringWith(change: (machine: LockStateMachine) => Partial<LockStateMachine>): ServiceUnderTest {
@@ -34,12 +34,12 @@ function withoutKeys(command: Uint8Array): Uint8Array {
 const runs = { workload: 'lock', seconds: 1, change: busyLocks, plants: () => ({}) } as const;
 
 /** Bugs that only show after the loss of a whole cluster. */
-export const recoveryBugs: readonly InjectedBug[] = [
+export const recoveryBugs: readonly KnownBug[] = [
   {
     ...runs,
     name: 'same-jump-twice',
     text: 'a restore advances the counters by a fixed amount, so restoring one backup twice repeats tokens',
-    seeds: [3],
+    suits: (seed) => recoveryOf(seed) === 'restore',
     service: recoveringWith((machine) => {
       const apply = machine.apply.bind(machine);
       return { apply: (command, stamp, out) => apply(command, { ...stamp, wallMs: 0 }, out) };
@@ -49,14 +49,14 @@ export const recoveryBugs: readonly InjectedBug[] = [
     ...runs,
     name: 'forced-without-recovery',
     text: 'a forced new cluster keeps the sessions and counters of its lagging survivor',
-    seeds: [7],
+    suits: (seed) => recoveryOf(seed) === 'force',
     service: recoveringWith(() => ({ recoveryCommand: () => ({ command: new Uint8Array(0), version: 3 }) })),
   },
   {
     ...runs,
     name: 'key-not-compared',
     text: 'a renewal does not check the session key, so a former owner renews the session of another client',
-    seeds: [3, 7, 11, 15],
+    suits: (seed) => recoveryOf(seed) !== undefined,
     service: recoveringWith((machine) => {
       const apply = machine.apply.bind(machine);
       return { apply: (command, stamp, out) => apply(withoutKeys(command), stamp, out) };

@@ -1,15 +1,13 @@
 import type { Action } from '@quorate/simulator';
 import { decorateCore } from './decorate.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 import { baselinePlan } from './baseline-plan.ts';
-
-const seeds = [1, 2, 3];
 
 /**
  * A new data directory looks as if an earlier release had created it, so the cluster runs commands in version 1 until every
  * member has started.
  */
-const foundingForgotten: InjectedBug = {
+const foundingForgotten: KnownBug = {
   name: 'founding-forgotten',
   text: 'a new directory does not record the version that created it',
   plants: () => ({
@@ -20,14 +18,13 @@ const foundingForgotten: InjectedBug = {
       return Object.assign(storage, { open: forgetful });
     },
   }),
-  seeds,
   seconds: 2,
   change: (plan) =>
     baselinePlan(plan, { actions: [{ atMs: 0, kind: 'late-member', member: 3, peer: 1, forMs: 1500, amount: 0 }] }),
 };
 
 /** The replica keeps running its leader tasks until it hears of a new leader. */
-const leaderNotTold: InjectedBug = {
+const leaderNotTold: KnownBug = {
   name: 'leader-not-told',
   text: 'a core does not report that it has lost its quorum',
   plants: () => ({
@@ -39,36 +36,33 @@ const leaderNotTold: InjectedBug = {
         },
       })),
   }),
-  seeds,
   seconds: 3,
   change: (plan) =>
     baselinePlan(plan, { actions: [{ atMs: 1500, kind: 'cut-off-leader', member: 0, peer: 1, forMs: 1000, amount: 0.5 }] }),
 };
 
-function withDeadVoter(plan: Parameters<InjectedBug['change']>[0]): ReturnType<InjectedBug['change']> {
+function withDeadVoter(plan: Parameters<KnownBug['change']>[0]): ReturnType<KnownBug['change']> {
   const death: Action = { atMs: 1200, kind: 'dead-voter', member: 1, peer: 1, forMs: 1600, amount: 1 };
   return baselinePlan(plan, { learners: 1, spares: 1, actions: [death] });
 }
 
 /** A voter is replaced although it is only restarting. */
-const hastyHealing: InjectedBug = {
+const hastyHealing: KnownBug = {
   name: 'hasty-healing',
   text: 'self-healing replaces a voter as soon as it is suspected',
   plants: () => ({ healing: (options) => ({ ...options, afterMs: 1 }) }),
-  seeds,
   seconds: 3,
   change: withDeadVoter,
 };
 
 /** The dead voter is never replaced, although a standby is available. */
-const noHealing: InjectedBug = {
+const noHealing: KnownBug = {
   name: 'no-healing',
   text: 'self-healing does not find its standby',
   plants: () => ({ healing: (options) => ({ ...options, standbys: [] }) }),
-  seeds,
   seconds: 3,
   change: withDeadVoter,
 };
 
 /** Bugs in cluster bootstrap, in stopping leader tasks, and in self-healing. */
-export const scenarioBugs: readonly InjectedBug[] = [foundingForgotten, leaderNotTold, hastyHealing, noHealing];
+export const scenarioBugs: readonly KnownBug[] = [foundingForgotten, leaderNotTold, hastyHealing, noHealing];

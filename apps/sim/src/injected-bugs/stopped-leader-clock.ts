@@ -2,7 +2,7 @@ import type { Core } from '@quorate/interface';
 import type { Action } from '@quorate/simulator';
 import { baselinePlan } from './baseline-plan.ts';
 import { decorateCore } from './decorate.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 function withStoppedClock<M>(core: Core<M>): Partial<Core<M>> {
   let hiddenMs = 0;
@@ -39,11 +39,10 @@ const actions: readonly Action[] = [
 ];
 
 /** A deposed leader wakes with a lease that seems valid, and serves stale reads. */
-export const stoppedLeaderClock: InjectedBug = {
+export const stoppedLeaderClock: KnownBug = {
   name: 'stopped-leader-clock',
   text: "a quiescent leader's clock stops",
   plants: () => ({ core: (kind) => decorateCore(kind, withStoppedClock) }),
-  seeds: [1, 2, 3, 4, 5, 6, 7, 8],
   seconds: 2,
   change: (plan) =>
     baselinePlan(plan, {

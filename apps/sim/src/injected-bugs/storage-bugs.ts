@@ -1,9 +1,9 @@
 import { baselinePlan } from './baseline-plan.ts';
 import { decorateJournal } from './decorate.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 /** The journal reports a batch as durable when it is queued: acknowledged entries can be lost in a power failure. */
-export const durableEarly: InjectedBug = {
+export const durableEarly: KnownBug = {
   name: 'durable-early',
   text: 'the journal reports batches as durable before they are flushed',
   plants: () => ({
@@ -22,13 +22,12 @@ export const durableEarly: InjectedBug = {
         };
       }),
   }),
-  seeds: [1, 2, 3],
   seconds: 5,
   change: (plan) => baselinePlan(plan, { disk: { sectorBytes: 512, writeMs: 0.05, syncMs: 5, tornSectors: 0 } }),
 };
 
 /** Terms and votes are not stored: a member that restarts may vote a second time, and a term may get two leaders. */
-export const doubleVote: InjectedBug = {
+export const doubleVote: KnownBug = {
   name: 'double-vote',
   text: 'the journal does not store the hard state, so a vote is forgotten on restart',
   plants: () => ({
@@ -40,7 +39,6 @@ export const doubleVote: InjectedBug = {
         },
       })),
   }),
-  seeds: [1, 2, 3],
   seconds: 10,
   change: (plan) =>
     baselinePlan(plan, {
@@ -67,7 +65,7 @@ const doubleRestarts = Array.from({ length: 7 }, (_, i) => 5000 + 1000 * i).flat
 ]);
 
 /** The journal keeps entries that a new leader truncated: after a restart the member has entries that were never committed. */
-export const keptTail: InjectedBug = {
+export const keptTail: KnownBug = {
   name: 'kept-tail',
   text: 'the journal does not truncate the entries that a new leader replaces',
   plants: () => ({
@@ -79,8 +77,6 @@ export const keptTail: InjectedBug = {
         },
       })),
   }),
-  // With ZAB, only about one seed in ten reveals this bug. The first two listed do.
-  seeds: [13, 18, 4, 5, 6, 7],
   seconds: 12,
   // Multi-Paxos never truncates a journal: a newer vote replaces an older one.
   harmlessUnder: ['multi-paxos'],

@@ -3,12 +3,12 @@ import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { Lane, LinkId } from '@quorate/interface';
 import { baselinePlan } from './baseline-plan.ts';
 import { decorateSend } from './decorate.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 
 const dropEvery = 500;
 
 /** A `fifo` link that goes on after it has lost a frame: neither side learns of the loss, and the frame is not sent again. */
-export const lostFrame: InjectedBug = {
+export const lostFrame: KnownBug = {
   name: 'lost-frame',
   text: 'a FIFO link drops a frame and stays open',
   plants: () => {
@@ -21,7 +21,6 @@ export const lostFrame: InjectedBug = {
         }),
     };
   },
-  seeds: [1, 2, 3],
   seconds: 5,
   change: (plan) => baselinePlan(plan),
 };
@@ -35,7 +34,7 @@ interface Held {
 }
 
 /** A `fifo` link that delivers a frame of the log lane after its successor. */
-export const swappedFrames: InjectedBug = {
+export const swappedFrames: KnownBug = {
   name: 'swapped-frames',
   text: 'a link delivers two frames of a lane in the wrong order',
   plants: () => {
@@ -58,7 +57,6 @@ export const swappedFrames: InjectedBug = {
       },
     };
   },
-  seeds: [1, 2, 3],
   seconds: 5,
   change: (plan) => baselinePlan(plan),
 };
@@ -67,7 +65,7 @@ export const swappedFrames: InjectedBug = {
  * Each member reports only its own latest incarnation, and claims that nobody knows better. A stale data directory is therefore
  * accepted.
  */
-export const incarnationsNotCompared: InjectedBug = {
+export const incarnationsNotCompared: KnownBug = {
   name: 'lives-not-compared',
   text: 'members do not compare their incarnation histories',
   plants: () => ({
@@ -76,7 +74,6 @@ export const incarnationsNotCompared: InjectedBug = {
         transport.send(link, lane, lane === 'control' ? chunks.map(withOwnIncarnationOnly) : chunks),
       ),
   }),
-  seeds: [1, 2, 3],
   seconds: 6,
   change: (plan) =>
     baselinePlan(plan, { actions: [{ atMs: 2000, kind: 'older-copy', member: 2, peer: 3, forMs: 2000, amount: 0.11 }] }),

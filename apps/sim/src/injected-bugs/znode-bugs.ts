@@ -6,15 +6,14 @@ import { LockWorkload } from '../workloads/lock/lock-workload.ts';
 import { isOfTree, loggedCommand, sequenceAt } from '../workloads/zookeeper/logged-command.ts';
 import { lockUnderTest } from '../services.ts';
 import type { ServiceUnderTest } from '../services.ts';
-import type { InjectedBug } from './injected-bug.ts';
+import type { KnownBug } from './injected-bug.ts';
 import { baselinePlan } from './baseline-plan.ts';
 
 const busyZnodes = { workload: { clients: 1, operationsPerSecond: 50, keys: 3 }, nodeShare: 0.8 };
 
-const runs: Omit<InjectedBug, 'name' | 'text'> = {
+const runs: Omit<KnownBug, 'name' | 'text'> = {
   workload: 'lock',
   plants: () => ({}),
-  seeds: [1, 2, 3, 4, 5, 6],
   seconds: 3,
   change: (plan) => baselinePlan(plan, busyZnodes),
 };
@@ -56,7 +55,7 @@ function withReplica(change: Change<ZooKeeperServerOptions['replica']>): Service
 }
 
 /** Bugs in znodes, watches and sessions. */
-export const znodeBugs: readonly InjectedBug[] = [
+export const znodeBugs: readonly KnownBug[] = [
   {
     ...runs,
     name: 'copy-as-new-write',

@@ -24,16 +24,17 @@ export class HalfFailures {
     this.next = nodes.scene.world.chance.stream(drawKinds.nodes, 49);
   }
 
-  /** One seed in eight cuts a link, and another one lets a disk hang. Returns true if a fault was injected, and has ended. */
+  /** Returns true if a fault was injected, and has ended. */
   run(): boolean {
     const { running, scene, broken } = this.nodes;
     const group = this.redundantGroups()[0];
     const hosts = running.filter(({ context }) => group?.replicas.some(({ node }) => node === context.self) === true);
+    const fault = halfFailureOf(scene.plan.seed);
     const isWhole = running.length === scene.cluster.configs.newest.members.length && broken.size === 0;
-    if (hosts.length < 3 || !isWhole || scene.cluster.voters.length < 3 || scene.plan.seed % 4 !== 1) return false;
+    if (hosts.length < 3 || !isWhole || scene.cluster.voters.length < 3 || fault === undefined) return false;
     const leader = hosts.find(({ context }) => context.replicas.of(group?.id ?? 0)?.isLeader === true) ?? pick(hosts, 0);
     const others = hosts.filter((host) => host !== leader);
-    if (scene.plan.seed % 8 === 1) this.cutLink(leader, pick(others, this.next()));
+    if (fault === 'cut link') this.cutLink(leader, pick(others, this.next()));
     else this.hangDisk(pick(hosts, this.next()));
     return true;
   }
@@ -103,4 +104,10 @@ export class HalfFailures {
       ({ replicas }) => replicas.length >= 3 && replicas.every(({ node }) => runs(node)),
     );
   }
+}
+
+/** One seed in eight cuts a link, and another seed lets a disk hang. */
+export function halfFailureOf(seed: number): 'cut link' | 'hanging disk' | undefined {
+  if (seed % 4 !== 1) return undefined;
+  return seed % 8 === 1 ? 'cut link' : 'hanging disk';
 }

@@ -3,7 +3,7 @@ import type { Action, FaultKind, NodeAction, NodesPlan, Plan } from '@quorate/si
 import { pick } from '../workloads/pick.ts';
 import { baseWorkload } from '../workloads/base-workload.ts';
 
-/** The kinds of `Plan.nodeActions` for groups: first the faults, then the operator's calls. A change gives every seed another plan. */
+/** The kinds of `Plan.nodeActions` for groups: first the faults, then the operator's calls. */
 const groupActionKinds = [
   'lose-region',
   'cut-off-region',

@@ -40,7 +40,7 @@ export class Recovery {
     for (const machine of cluster.members) nemesis.supervisor.startIn(machine, 0);
     this.clients.rest();
     if (nemesis.copies.isDivided) return world.runUntil(world.time.nowMs + 10 * plan.electionTimeoutMs) ? 'divided' : 'violation';
-    const triesStaleCopy = plan.seed % 3 === 0 && this.clients.leftover === undefined;
+    const triesStaleCopy = endsWithStaleCopy(plan.seed) && this.clients.leftover === undefined;
     const isLive =
       this.settle() && this.serve() && this.halfFail() && this.fallSilent() && (!triesStaleCopy || this.refuseStaleCopy());
     if (world.ledger.violations.length > 0) return 'violation';
@@ -134,4 +134,9 @@ export class Recovery {
     }
     return true;
   }
+}
+
+/** True if the run of a seed ends by starting a node on a stale copy of its data. */
+export function endsWithStaleCopy(seed: number): boolean {
+  return seed % 3 === 0;
 }

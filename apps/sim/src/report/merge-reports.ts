@@ -99,6 +99,7 @@ function addReport(totals: Totals, { seeds, endings, speed, histories, ...report
     partitions: histories.judged,
     unknownPartitions: histories.unknown,
     faults: report.faults,
+    drawn: report.drawn,
     marks: { ...noMarks(), ...report.marks },
     failures: report.failures.map(({ plan: _plan, shrunk: _shrunk, ...failure }) => failure),
   });

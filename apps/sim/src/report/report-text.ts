@@ -6,9 +6,7 @@ import { planCommandOf, unknownShare, viewCommandOf } from './report.ts';
 
 /** Formats a report for people. The verdict comes last, so that it ends up next to the shell prompt. */
 export function reportText(report: Report): string {
-  // The lifecycle workloads have other faults, and count them as situations.
-  const faults = lifecycleNames.includes(report.workload) ? [] : [counts('faults that took effect', report.faults)];
-  const parts = [head(report), ...faults, counts('situations reached', report.marks)];
+  const parts = [head(report), faultLines(report), counts('situations reached', report.marks)];
   if (report.marksNeverReached.length > 0) parts.push(['never reached:', ...report.marksNeverReached.map((mark) => `  ${mark}`)]);
   parts.push(['not covered by any plan:', ...report.restrictions.map((text) => `  ${text}`)]);
   if (report.config === undefined) parts.push(injectedBugLines(report));
@@ -32,10 +30,19 @@ function head(report: Report): string[] {
   ];
 }
 
-function counts(title: string, numbers: Readonly<Record<string, number>>): string[] {
+function faultLines({ workload, drawn, faults }: Report): string[] {
+  // The lifecycle workloads have other faults, and count their effects as situations.
+  if (lifecycleNames.includes(workload)) return counts('faults drawn', drawn);
+  const effects = Object.entries(faults).map(([kind, count]) => [kind, `${count} of ${drawn[kind] ?? 0}`] as const);
+  const others = Object.entries(drawn).filter(([kind]) => !(kind in faults));
+  const lines = counts('faults that took effect, of those drawn', Object.fromEntries(effects));
+  return others.length === 0 ? lines : [...lines, '', ...counts('also drawn', Object.fromEntries(others))];
+}
+
+function counts(title: string, numbers: Readonly<Record<string, number | string>>): string[] {
   const rows = Object.entries(numbers);
   const width = Math.max(...rows.map(([name]) => name.length));
-  return [`${title}:`, ...rows.map(([name, count]) => `  ${name.padEnd(width)}  ${String(count).padStart(8)}`)];
+  return [`${title}:`, ...rows.map(([name, count]) => `  ${name.padEnd(width)}  ${String(count).padStart(14)}`)];
 }
 
 function injectedBugLines({ plant }: Report): string[] {

@@ -1,5 +1,6 @@
 import { invariantDescriptions } from '@quorate/simulator';
 import type { FaultKind } from '@quorate/simulator';
+import type { DrawnFaults } from '../campaign/drawn-faults.ts';
 import { seedsOfShard, wholeRun } from '../campaign/shard.ts';
 import type { Shard } from '../campaign/shard.ts';
 import type { Failure } from '../campaign/task.ts';
@@ -15,19 +16,15 @@ import { kvUnderTest } from '../services.ts';
 import type { SubjectNames } from '../subject.ts';
 import type { Checkout } from './checkout.ts';
 
-/** This restriction does not hold for the seeds of a config. */
-const fixedMembership = 'membership changes, in seeds below 1000000 and in even seeds from 2000000';
-
 /** Faults that no plan contains. A clean report says nothing about them. */
 const restrictions: readonly string[] = [
   'bit rot in the last batch of a journal: recovery could not tell it from a torn write',
   'a torn batch whose end marker survives: recovery could not tell it from corruption',
   'corrupt disks on a majority: corrupt entries are not repaired from other members, so a member with a corrupt disk stays down',
-  fixedMembership,
   'retries of commands without a session: only sessions guarantee that a retried command is applied once',
 ];
 
-/** These replace the restrictions on membership and sessions for the workloads on nodes. */
+/** These replace the restriction on sessions for the workloads on nodes. */
 const nodeRestrictions: readonly string[] = [
   'forcing a new directory after it has lost its majority: such a run counts as halted',
   'overload, leader tasks, lease reads and links that are not ordered',
@@ -130,6 +127,8 @@ export interface Report extends SubjectNames {
   readonly operations: number;
   readonly committed: number;
   readonly histories: { readonly judged: number; readonly unknown: number; readonly unknownAllowed: number };
+  readonly drawn: DrawnFaults;
+  /** The faults that took effect. */
   readonly faults: Readonly<Record<FaultKind, number>>;
   readonly marks: Readonly<Partial<CoverageCounts>>;
   readonly marksNeverReached: readonly CoveragePoint[];
@@ -182,6 +181,8 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
       unknown: totals.unknownPartitions,
       unknownAllowed: Math.floor(totals.partitions * unknownShare),
     },
+    // Threads and shards finish in any order, which must not show in the report.
+    drawn: Object.fromEntries(Object.entries(totals.drawn).toSorted(([a], [b]) => (a < b ? -1 : 1))),
     faults: totals.faults,
     marks: Object.fromEntries(own.map((mark) => [mark, totals.marks[mark]])),
     marksNeverReached: own.filter((mark) => totals.marks[mark] === 0),
@@ -194,11 +195,11 @@ export function reportOf(totals: Totals, facts: RunFacts): Report {
 }
 
 function restrictionsOf({ config, workload, leftOut = [] }: RunFacts): readonly string[] {
-  if (config !== undefined) return [...new Set([...restrictions.filter((text) => text !== fixedMembership), ...leftOut])];
+  if (config !== undefined) return [...new Set([...restrictions, ...leftOut])];
   if (lifecycleNames.includes(workload)) return lifecycleRestrictions;
   if (!runsOnNodes(workload)) return restrictions;
   const own = baseWorkload(workload) === 'shards' ? shardRestrictions : [];
-  return [...restrictions.slice(0, restrictions.indexOf(fixedMembership)), ...nodeRestrictions, ...own];
+  return [...restrictions.slice(0, -1), ...nodeRestrictions, ...own];
 }
 
 /** Returns the exit code: 0 for a clean run, 130 for an interrupted one, and 1 otherwise. */

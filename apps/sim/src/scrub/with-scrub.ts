@@ -2,10 +2,6 @@ import { createRandomSource, drawKinds } from '@quorate/simulator';
 import type { Action, FaultKind, Plan } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
 
-/** Seeds below this one get no scrub: their plans must not change, because tests and reports refer to them. */
-const firstSeed = 6_000_000;
-/** The same holds for these, of which `test/seeds.json` lists some. */
-const isPinned = (seed: number): boolean => seed >= 71_228_000 && seed < 71_228_100;
 const share = 1 / 3;
 /** The checks of these scenarios assume that no other fault is near. */
 const scenarios: ReadonlySet<FaultKind> = new Set(['overload', 'large-reads', 'late-member', 'cut-off-leader', 'dead-voter']);
@@ -17,8 +13,8 @@ export function hasScenario({ enabled }: Plan): boolean {
 
 /** Turns the scrub on in one plan in three, and flips bits for it to find. Some flips are followed by a crash during their repair. */
 export function withScrub(plan: Plan): Plan {
-  const next = createRandomSource(plan.seed).stream(drawKinds.plan, 200);
-  if (plan.seed < firstSeed || isPinned(plan.seed) || next() >= share) return plan;
+  const next = createRandomSource(plan.seed).stream(drawKinds.plan, 500);
+  if (next() >= share) return plan;
   const scrubIntervalMs = pick([20, 100, 300], next());
   if (plan.atlas.length === 0 || hasScenario(plan)) return { ...plan, scrubIntervalMs };
   const added: Action[] = [];

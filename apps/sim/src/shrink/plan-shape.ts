@@ -12,6 +12,7 @@ const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
   nodeActions: true,
   nodes: true,
   nodeShare: true,
+  program: true,
   quiesce: true,
   scrubIntervalMs: true,
   spares: true,
@@ -40,6 +41,7 @@ export function shapedPlan(
     callsProblem(plan.calls) ??
     quiesceProblem(plan.quiesce) ??
     enginesProblem(plan.engines) ??
+    programProblem(plan.program) ??
     differenceOf(0, plan.scrubIntervalMs ?? 0, 'plan.scrubIntervalMs') ??
     (plan.disk.windows === undefined ? undefined : differenceOf(windows, plan.disk.windows, 'plan.disk.windows')) ??
     lifecycleProblem(plan) ??
@@ -96,6 +98,15 @@ function quiesceProblem(quiesce: Plan['quiesce']): string | undefined {
 function enginesProblem(engines: Plan['engines']): string | undefined {
   const like = { fromIncarnation: [], delayMs: 0, capacity: 0, failureRate: 0, wrongDataRate: 0 };
   return engines === undefined ? undefined : differenceOf(like, engines, 'plan.engines');
+}
+
+function programProblem(program: Plan['program']): string | undefined {
+  if (program === undefined) return undefined;
+  const release = { fromMs: 0, version: 0, hasCommands: false };
+  return (
+    differenceOf({ releases: [], hasLeaderTask: false, memoryLimitBytes: 0 }, program, 'plan.program') ??
+    program.releases.map((each, i) => differenceOf(release, each, `plan.program.releases[${i}]`)).find(Boolean)
+  );
 }
 
 function lifecycleProblem({ lifecycle, voters, spares = 0 }: Plan): string | undefined {

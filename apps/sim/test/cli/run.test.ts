@@ -59,7 +59,7 @@ describe('a run', () => {
     for (const name of [...faultKinds, ...marksOf('raft', 'kv')]) expect(io.out).toContain(name);
     expect(io.out).toMatch(/never reached:\n(?: {2}.*\n)* {2}snapshot taken\n/u);
     expect(io.out).toMatch(/clean: 7 seeds\n$/u);
-    expect(io.out).toMatch(/kill +14\n/u);
+    expect(io.out).toMatch(/kill +14 of 21\n/u);
   });
 
   test.each([false, true])('reports --shrink-runs as ignored unless it shrinks: %s', async (shrinks) => {

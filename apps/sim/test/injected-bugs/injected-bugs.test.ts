@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { injectedBugFor, injectedBugsFor } from '../../src/injected-bugs/catalogue.ts';
-import { protocolNames } from '../../src/protocols.ts';
+import { injectedBugFor, injectedBugs, injectedBugsFor } from '../../src/injected-bugs/catalogue.ts';
+import { detectInjectedBug } from '../../src/injected-bugs/detect.ts';
+import { protocolNamed, protocolNames } from '../../src/protocols.ts';
 import { serviceNames } from '../../src/services.ts';
 import { isQuickBug, testInjectedBugs } from '../fixtures/injected-bugs.ts';
 
@@ -13,4 +14,11 @@ describe.each(protocolNames)('every injected bug under %s', (protocol) => {
     expect(new Set(plants.map((_, i) => injectedBugFor(protocol, workload, i).name)).size).toBe(plants.length);
     expect(injectedBugFor(protocol, workload, Number.MAX_SAFE_INTEGER)).toBeDefined();
   });
+});
+
+test('a search tries the given seeds in order, and ends only at the invariants of its bug, if the bug names any', () => {
+  const raft = protocolNamed('raft') ?? expect.unreachable();
+  const { invariants: _own, ...bug } = { ...(injectedBugs.find(isQuickBug) ?? expect.unreachable()), seeds: [7, 3] };
+  expect(detectInjectedBug(raft, bug)).toMatchObject({ found: { invariant: 'committed-durably' }, seed: 7, runs: 1 });
+  expect(detectInjectedBug(raft, { ...bug, invariants: ['true-watches'] })).toMatchObject({ found: undefined, runs: 2 });
 });

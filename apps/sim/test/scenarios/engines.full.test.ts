@@ -27,8 +27,8 @@ test('a member catches up under writes, by a slow download that a crash interrup
 });
 
 test.each([
-  ['multi-paxos', 'kv', [5, 13], 'apply held for an engine'],
-  ['raft', 'groups', [1], 'engine cleared'],
-])('states on disk survive the faults of seeds, with %s and the workload %s', (protocol, workload, offsets, mark) => {
-  expect(runEngineSeeds(protocol, workload, offsets)).toContain(mark);
+  ['multi-paxos', 'kv', 'apply held for an engine'],
+  ['raft', 'groups', 'engine cleared'],
+] as const)('states on disk survive the faults of seeds, with %s and the workload %s', (protocol, workload, mark) => {
+  expect(runEngineSeeds(protocol, workload, 20, mark)).toContain(mark);
 });

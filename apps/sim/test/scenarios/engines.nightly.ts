@@ -3,11 +3,9 @@ import { engineMarksOf } from '../../src/engines/engine-marks.ts';
 import { protocolNames } from '../../src/protocols.ts';
 import { runEngineSeeds } from '../fixtures/engine-seeds.ts';
 
-const first = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
-
 describe.each(protocolNames)('states on disk under %s', (protocol) => {
   test('reach every coverage point in 200 seeds of the store', () => {
-    expect(runEngineSeeds(protocol, 'kv', first(200))).toEqual(engineMarksOf('kv'));
+    expect(runEngineSeeds(protocol, 'kv', 200)).toEqual(engineMarksOf('kv'));
   }, 900_000);
 
   test.each([
@@ -17,7 +15,7 @@ describe.each(protocolNames)('states on disk under %s', (protocol) => {
   ])(
     'survive the faults of the workload %s',
     (workload, seeds) => {
-      expect(runEngineSeeds(protocol, workload, first(seeds))).toContain('engine at the mark');
+      expect(runEngineSeeds(protocol, workload, seeds)).toContain('engine at the mark');
     },
     900_000,
   );

@@ -9,6 +9,7 @@ import { baselinePlan } from '../../src/injected-bugs/baseline-plan.ts';
 import { protocolNamed } from '../../src/protocols.ts';
 import type { ProtocolUnderTest } from '../../src/protocols.ts';
 import { planOf, runSeed } from '../../src/run-seed.ts';
+import { plansWith } from '../fixtures/plans-with.ts';
 
 const maxDrift = 0.2;
 
@@ -32,8 +33,12 @@ describe.each(Object.entries({ raft, 'multi-paxos': multiPaxos, zab }))('%s with
     return { violations: violations.map(({ invariant }) => invariant), leased };
   }
 
-  test.each([1_000_001])('stays linearizable under the faults of seed %i', (seed) => {
-    const plan = planOf(plain, seed, 4);
+  test('stays linearizable under faults and membership changes', () => {
+    const [plan = expect.unreachable()] = plansWith(
+      (seed) => planOf(plain, seed, 4),
+      ({ enabled, voters }) => voters > 2 && enabled.includes('reconfigure'),
+      1,
+    );
     const { violations, leased } = run({ ...plan, realCodec: true, actions: plan.actions.flatMap(withinBound) });
     expect(violations).toEqual([]);
     expect(leased).toBeGreaterThan(0);

@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import type { Action, Plan, SimulationContext } from '@quorate/simulator';
 import { describe, expect, test } from 'vitest';
 import { baselinePlan } from '../../src/injected-bugs/baseline-plan.ts';
@@ -5,6 +6,8 @@ import { protocolNamed, protocolNames } from '../../src/protocols.ts';
 import type { ProtocolUnderTest } from '../../src/protocols.ts';
 import { planOf, runSeed } from '../../src/run-seed.ts';
 import type { SeedRun } from '../../src/run-seed.ts';
+import { readPlanFile } from '../../src/shrink/plan-file.ts';
+import { plansWith } from '../fixtures/plans-with.ts';
 
 type Request = Parameters<NonNullable<SimulationContext['cluster']['members'][number]['replica']>['changeMembers']>[0];
 
@@ -91,22 +94,24 @@ describe.each(protocolNames)('%s', (name) => {
     expect(leadersUnder([fault])).toEqual(leadersUnder([]));
   });
 
-  test.each([1_000_001, 1_000_002, 1_000_233])('seed %i changes members under its faults', (seed) => {
-    const { violations, faults } = runSeed({ protocol, plan: planOf(protocol, seed, 8) });
+  const changing = plansWith(
+    (seed) => planOf(protocol, seed, 8),
+    ({ enabled }) => enabled.includes('reconfigure'),
+    3,
+  );
+  test.each(changing)('seed $seed changes members under its faults', (plan) => {
+    const { violations, faults } = runSeed({ protocol, plan });
     expect(violations).toEqual([]);
     expect(faults.reconfigure).toBeGreaterThan(0);
   });
+});
 
-  test.runIf(name === 'zab')('new members catch up although the first entry of the leader is damaged', () => {
-    const { violations, ending } = runSeed({ protocol, plan: planOf(protocol, 4_000_211, 4) });
-    expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
-  });
-
-  test.runIf(name === 'multi-paxos')(
-    'a change that begins after its call has ended with an unknown outcome is waited for',
-    () => {
-      const { violations, ending } = runSeed({ protocol, plan: planOf(protocol, 3_001_459, 4) });
-      expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
-    },
-  );
+test.each([
+  ['new members catch up although the first entry of the leader is damaged', 'damaged-first-entry'],
+  ['a change that begins after its call has ended with an unknown outcome is waited for', 'late-change'],
+])('in a saved plan, %s', (_, name) => {
+  const saved = readPlanFile(fileURLToPath(new URL(`../fixtures/plans/${name}.json`, import.meta.url)));
+  if ('problem' in saved) expect.unreachable(saved.problem);
+  const protocol = protocolNamed(saved.protocol) ?? expect.unreachable();
+  expect(runSeed({ protocol, plan: saved.plan })).toMatchObject({ violations: [], ending: 'live' });
 });

@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { MemberId, StateMachine } from '@quorate/interface';
 import { expect, test } from 'vitest';
+import { withoutFeatures } from '../../src/injected-bugs/baseline-plan.ts';
 import { protocolNames, protocolNamed } from '../../src/protocols.ts';
 import { planOf, runSeed } from '../../src/run-seed.ts';
 
@@ -35,7 +36,8 @@ test.each(protocolNames)('%s: members that are upgraded amid faults agree on the
   const risen = new Set<number>();
   for (const seed of [11, 12, 13]) {
     const { machine, inForce } = upgrades();
-    const { violations } = runSeed({ protocol, plan: planOf(protocol, seed, 10), plants: { machine }, crc32 });
+    // The model engine would take its snapshots past the wrapper, without the wrapper's versions.
+    const { violations } = runSeed({ protocol, plan: withoutFeatures(planOf(protocol, seed, 10)), plants: { machine }, crc32 });
     expect(violations, `seed ${seed}`).toEqual([]);
     let before = 1;
     for (const [index, versions] of [...inForce].sort(([a], [b]) => a - b)) {

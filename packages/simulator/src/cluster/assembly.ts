@@ -41,6 +41,8 @@ export interface MemberParts {
   readonly graceMs?: number;
   /** The failure detector for self-healing; its timeout should be one election timeout. Without it no voter is replaced. */
   readonly detector?: DetectorStrategy;
+  /** Called before the replica starts. */
+  readonly onCreated?: (replica: Replica) => void;
   /** Present if the member shares its machine with members of other groups. Default: it has the machine to itself. */
   readonly node?: NodeParts;
 }

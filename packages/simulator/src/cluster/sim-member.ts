@@ -126,6 +126,7 @@ export class SimMember {
     });
     checkWakeUps(replica);
     this.replica = replica;
+    parts.onCreated?.(replica);
     process.input(() =>
       replica.start((failed) => {
         if (failed === undefined) parts.node?.begin(replica);

@@ -12,11 +12,15 @@ export function delayLateMembers(nemesis: FaultContext): void {
     supervisor.absent.add(late.id);
     nemesis.later(action.forMs, () => supervisor.arrive(late));
     let isCounted = false;
+    // A later deploy raises the installed version some time before the active version follows.
+    let installed = Number.POSITIVE_INFINITY;
+    const noteVersions = (): void => {
+      for (const { parts } of cluster.members) installed = Math.min(installed, parts?.stateMachine.version ?? installed);
+    };
     world.ledger.add({
+      ended: noteVersions,
       applied: ({ id }, _command, { index, version = 1 }) => {
-        const installed = Math.min(
-          ...cluster.members.map(({ parts }) => parts?.stateMachine.version ?? Number.POSITIVE_INFINITY),
-        );
+        noteVersions();
         if (version < installed)
           world.ledger.violate(
             'founding-version',

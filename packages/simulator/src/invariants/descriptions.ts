@@ -29,6 +29,8 @@ export const invariantDescriptions = {
   progress: 'After the faults end, a healthy majority serves clients and converges to the same state within a time limit.',
   linearizable: 'A single order of all operations, consistent with real time, explains every response that clients received.',
   'session-order': 'The revisions that one client sees never decrease.',
+  'fenced-tasks': 'A command of a leader task never takes effect in a later tenure.',
+  'memory-limit': 'A full state stops growing, and still takes the commands that free memory.',
   'true-watches': 'A watch receives exactly the changes that it asked for, in order, or is cancelled with a reason.',
   'lasting-leases': 'No lease expires before its TTL has passed since the last acknowledged renewal was sent.',
   'exclusive-locks':

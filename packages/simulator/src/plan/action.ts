@@ -1,7 +1,4 @@
-/**
- * Every kind of fault that a plan can contain. The names appear in plan files and reports, and the order affects which faults a
- * seed draws, so only append to this list.
- */
+/** Every kind of fault that a plan can contain. The names appear in plan files and reports. */
 export const faultKinds = [
   'kill',
   'kill-all',
@@ -71,19 +68,6 @@ export interface Action {
 
 /** Faults that happen only on `datagram` links. */
 export const datagramKinds: ReadonlySet<FaultKind> = new Set(['duplicate', 'reorder', 'replay']);
-
-/**
- * Faults that are added to a plan afterwards, from their own random streams, so that they do not change the plan's other faults.
- */
-export const separatelyDrawnKinds: ReadonlySet<FaultKind> = new Set([
-  'overload',
-  'older-copy',
-  'large-reads',
-  'reconfigure',
-  'late-member',
-  'cut-off-leader',
-  'dead-voter',
-]);
 
 /** Faults that damage a disk permanently. They target only the members in `Plan.atlas`. */
 export const diskDamagingKinds: ReadonlySet<FaultKind> = new Set(['wipe', 'bit-rot']);

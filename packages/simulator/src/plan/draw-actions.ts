@@ -13,7 +13,7 @@ interface Shape {
 
 const moment: Shape = { forMs: [20, 2000], amount: [0, 1] };
 
-const shapes: Readonly<Record<FaultKind, Shape>> = {
+const shapes: Readonly<Partial<Record<FaultKind, Shape>>> = {
   kill: moment,
   'kill-all': { forMs: [20, 500], amount: [0, 1] },
   'power-loss': moment,
@@ -53,14 +53,10 @@ const shapes: Readonly<Record<FaultKind, Shape>> = {
   transfer: { forMs: [0, 0], amount: [0, 1] },
   'client-cut': { forMs: [200, 3000], amount: [0, 1] },
   'client-pause': { forMs: [200, 5000], amount: [0, 1] },
-  overload: { forMs: [3000, 5000], amount: [2, 5] },
-  reconfigure: { forMs: [500, 4000], amount: [0, 1] },
-  'late-member': { forMs: [500, 4000], amount: [0, 1] },
-  'cut-off-leader': { forMs: [500, 4000], amount: [0, 1] },
-  'dead-voter': { forMs: [500, 4000], amount: [0, 1] },
-  'older-copy': { forMs: [300, 8000], amount: [0, 1] },
-  'large-reads': { forMs: [1000, 3000], amount: [0, 1] },
 };
+
+/** The kinds that may occur at any time. The other kinds need room or settings of their own, and are added to a plan afterwards. */
+export const scheduledKinds: readonly FaultKind[] = Object.keys(shapes) as FaultKind[];
 
 /** Draws the fault schedule. Each fault ends after its own duration, or at the end of the fault phase if that comes first. */
 export function drawActions(chance: RandomSource, plan: Omit<Plan, 'actions'>): readonly Action[] {
@@ -73,7 +69,7 @@ export function drawActions(chance: RandomSource, plan: Omit<Plan, 'actions'>): 
   const pauseMs = 200 * powerOfTwo(next() * 4);
   for (let atMs = 500 + next() * pauseMs * 2; atMs < plan.chaosMs; atMs += next() * pauseMs * 2) {
     const kind = kinds[Math.floor(next() * kinds.length)] as FaultKind;
-    const { forMs, amount } = shapes[kind];
+    const { forMs, amount } = shapes[kind] as Shape;
     const [member, peer] = [pickMember(next(), members), 1 + Math.floor(next() * members)];
     const damageable = plan.atlas[Math.floor(next() * plan.atlas.length)];
     const action = { atMs, kind, member, peer, forMs: between(forMs, next()), amount: between(amount, next()) };

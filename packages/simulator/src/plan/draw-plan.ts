@@ -5,8 +5,7 @@ import type { NetworkFaults } from '../network/network-faults.ts';
 import type { EventLoopModel } from '../process.ts';
 import { drawKinds, pick } from '../random-source.ts';
 import type { RandomSource } from '../random-source.ts';
-import { faultKinds, separatelyDrawnKinds } from './action.ts';
-import { drawActions } from './draw-actions.ts';
+import { drawActions, scheduledKinds } from './draw-actions.ts';
 import type { DiskPlan, Plan } from './plan.ts';
 import { withLoad } from './with-load.ts';
 import { withMemberChanges } from './with-member-changes.ts';
@@ -43,7 +42,7 @@ export function drawPlan(chance: RandomSource, choice: PlanChoice): Plan {
   const learners = voters < 6 && next() < 0.2 ? 1 : 0;
   const delivery = drawDelivery(chance, choice, next);
   const electionTimeoutMs = pick([150, 150, 300, 600], next());
-  const enabled = faultKinds.filter((kind) => !separatelyDrawnKinds.has(kind) && next() < 0.3);
+  const enabled = scheduledKinds.filter(() => next() < 0.3);
   const atlas = drawDamageable(voters, next);
   const wipesMajority = next() < 0.02 && voters > 2;
   const base = {

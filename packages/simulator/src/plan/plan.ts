@@ -58,6 +58,14 @@ export interface Plan {
   readonly nodeActions?: readonly NodeAction[];
   /** Present if some machines keep their state on disk. Default: all keep it in memory. */
   readonly engines?: EnginesPlan;
+  /** The program of the workload `mutations`. Default: one release, without leader tasks or a memory limit. */
+  readonly program?: {
+    /** A process runs the last release whose time has come when the process starts. */
+    readonly releases: readonly { readonly fromMs: number; readonly version: number; readonly hasCommands: boolean }[];
+    readonly hasLeaderTask: boolean;
+    /** 0: no limit. */
+    readonly memoryLimitBytes: number;
+  };
   /** Present if the members or nodes are opened as programs do it. `nodeActions` then has all faults. */
   readonly lifecycle?: {
     /** Whether the first members list each other, join the first one, or list one that never starts. */

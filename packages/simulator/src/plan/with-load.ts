@@ -10,8 +10,7 @@ const calmMs = 4000;
 
 /**
  * Adds an overload or large reads to one plan in four. In half of these plans no other fault overlaps the load and the members
- * have ordinary limits, so that the cluster's capacity is known. The load has its own random stream, so it does not affect the
- * plans of other seeds.
+ * have ordinary limits, so that the cluster's capacity is known.
  */
 export function withLoad(chance: RandomSource, plan: Plan): Plan {
   const next = chance.stream(drawKinds.schedule, 1);

@@ -4,18 +4,14 @@ import { diskDamagingKinds } from './action.ts';
 import type { Action } from './action.ts';
 import type { Plan } from './plan.ts';
 
-const million = 1_000_000;
+const share = 0.4;
 const spares = 4;
 
-/**
- * Adds membership changes to the plans of seeds from 1,000,000 to 1,999,999, and of odd seeds above. Lower seeds keep their
- * plans, because tests and reports refer to them. Half of the changes start just before another fault, so that the fault hits a
- * change in progress.
- */
+/** Adds membership changes to two plans in five. Half of the changes start just before another fault, which then hits them. */
 export function withMemberChanges(chance: RandomSource, plan: Plan): Plan {
-  const { seed, chaosMs, actions } = plan;
-  if (seed < million || (seed >= 2 * million && seed % 2 === 0)) return plan;
+  const { chaosMs, actions } = plan;
   const next = chance.stream(drawKinds.members);
+  if (next() >= share) return plan;
   const machine = (): number => 1 + Math.floor(next() * (plan.voters + plan.learners + spares));
   const changes = Array.from({ length: Math.ceil((chaosMs / 1500) * (0.3 + next())) }, (): Action => {
     const fault = next() < 0.5 ? actions[Math.floor(next() * actions.length)] : undefined;

@@ -5,8 +5,6 @@ import { cutOffBoundMs, disturbsCutOff } from '../faults/cut-off-leader.ts';
 import type { Plan } from './plan.ts';
 import { healingBoundMs } from '../faults/self-healing.ts';
 
-/** Seeds below this one get no scenarios: their plans must not change, because tests and reports refer to them. */
-const firstSeed = 5_000_000;
 const share = 0.2;
 
 /**
@@ -17,7 +15,7 @@ export function withScenarios(chance: RandomSource, plan: Plan): Plan {
   // A cluster needs three voters to survive the loss of one. Plans with a load are skipped, because its checks assume no other
   // faults nearby.
   const isLoaded = plan.enabled.includes('overload') || plan.enabled.includes('large-reads');
-  if (plan.seed < firstSeed || plan.voters < 3 || isLoaded) return plan;
+  if (plan.voters < 3 || isLoaded) return plan;
   return [withLateMember, withCutOffLeader, withDeadVoter].reduce((current, add, i) => {
     const next = chance.stream(drawKinds.plan, 100 + i);
     return next() < share ? add(current, next) : current;

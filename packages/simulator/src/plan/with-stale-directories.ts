@@ -5,10 +5,7 @@ import type { Plan } from './plan.ts';
 
 const share = 0.3;
 
-/**
- * Adds stale data directories to three plans in ten. They have their own random stream, so they do not affect the plans of other
- * seeds. Clusters with fewer than three voters are skipped.
- */
+/** Adds stale data directories to three plans in ten. Clusters with fewer than three voters are skipped. */
 export function withStaleDirectories(chance: RandomSource, plan: Plan): Plan {
   const next = chance.stream(drawKinds.olderCopy);
   const { voters, learners, chaosMs, enabled, actions, wipesMajority } = plan;

@@ -67,12 +67,14 @@ export function recordingMachine(machine: StateMachine, watch: MachineRecorder):
   };
 }
 
-/** Without its application, the replica would run the mutations of a state as commands. */
+/** Without its application, the replica would run the mutations of a state as commands, and would apply patches unchecked. */
 function mutationHooks(machine: StateMachine): object {
   const application = Reflect.get(machine, applicationKey) as Application | undefined;
-  if (application?.patches.areMade !== true) return {};
+  if (application === undefined) return {};
   return {
     [applicationKey]: application,
+    memoryUse: machine.memoryUse?.bind(machine),
+    grows: machine.grows?.bind(machine),
     compareStates: machine.compareStates,
     stateHashInSteps: machine.stateHashInSteps?.bind(machine),
   };

@@ -101,8 +101,8 @@ describe('a shrinker', () => {
     for (let seed = 1; seed <= 40; seed++) {
       await shrinkPlan(planOf(raft, seed, 20), {
         mostRuns: 60,
-        stillFails: ({ voters, learners, atlas, actions, chaosMs }) => {
-          expect(Math.max(0, ...actions.map(({ member }) => member))).toBeLessThanOrEqual(voters + learners);
+        stillFails: ({ voters, learners, spares = 0, atlas, actions, chaosMs }) => {
+          expect(Math.max(0, ...actions.map(({ member }) => member))).toBeLessThanOrEqual(voters + learners + spares);
           expect(Math.max(0, ...atlas)).toBeLessThanOrEqual(voters);
           expect(atlas.length).toBeLessThanOrEqual(Math.floor((voters - 1) / 2));
           for (const { atMs } of actions) expect(atMs).toBeLessThanOrEqual(chaosMs);

@@ -1,13 +1,13 @@
 import { DurablePartition, sortedMap } from '@quorate/shards/internal';
 import type { SortedMap } from '@quorate/shards/internal';
 import type { Action } from '@quorate/simulator';
-import type { InjectedBug } from '../injected-bug.ts';
+import type { KnownBug } from '../injected-bug.ts';
 import { only, shardBug } from './shard-bugs.ts';
 
 const overlaysOf = ({ state }: DurablePartition): SortedMap<unknown>[] => Reflect.get(state.records, 'overlays') as [];
 
 /** All nodes have an engine and few log entries, and each is killed in turn. */
-function diskBug(name: string, text: string, capacity: number, inject: (machine: DurablePartition) => void): InjectedBug {
+function diskBug(name: string, text: string, capacity: number, inject: (machine: DurablePartition) => void): KnownBug {
   const kills = [1, 2, 3].map((member): Action => ({ atMs: 500 * member, kind: 'kill', member, peer: 1, forMs: 450, amount: 0 }));
   const engines = { fromIncarnation: [1, 1, 1], delayMs: 80, capacity, failureRate: 0, wrongDataRate: 0 };
   const core = {
@@ -35,7 +35,7 @@ function diskBug(name: string, text: string, capacity: number, inject: (machine:
 }
 
 /** Bugs of partitions whose records are in a database. */
-export const diskPartitionBugs: readonly InjectedBug[] = [
+export const diskPartitionBugs: readonly KnownBug[] = [
   diskBug('dropped-overlay', 'a partition forgets its changes before the database shows them', 2, (machine) => {
     const checkpoint = machine.durable.checkpoint.bind(machine.durable);
     machine.durable.checkpoint = (...call) => {

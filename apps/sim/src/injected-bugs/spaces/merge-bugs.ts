@@ -1,10 +1,10 @@
 import { neighborsOf, propose } from '@quorate/groups/assembly';
 import type { NodeActionKind } from '../../nodes/node-plan.ts';
-import type { InjectedBug } from '../injected-bug.ts';
+import type { KnownBug } from '../injected-bug.ts';
 import { only, shardBug } from './shard-bugs.ts';
 
 /** The faults of `only`, and besides them one of these actions every 100 ms. */
-function often(actions: readonly NodeActionKind[], faults: readonly NodeActionKind[] = []): InjectedBug['change'] {
+function often(actions: readonly NodeActionKind[], faults: readonly NodeActionKind[] = []): KnownBug['change'] {
   return (given) => {
     const plan = only(faults)(given);
     const added = Array.from({ length: 15 }, (_, i) =>
@@ -15,7 +15,7 @@ function often(actions: readonly NodeActionKind[], faults: readonly NodeActionKi
 }
 
 /** Bugs in merges and in the forwarding of calls on hot keys. */
-export const mergeBugs: readonly InjectedBug[] = [
+export const mergeBugs: readonly KnownBug[] = [
   shardBug(
     'merge-leftwards',
     'a partition is merged into the previous one, which so gets back keys that it has handed over',

@@ -4,7 +4,7 @@ import { shardsUnderTest } from '../../services.ts';
 import type { SalvageBugs } from '../../workloads/shards/salvage/salvage-trials.ts';
 import { changeLog, without } from '../../workloads/shards/salvage/survivor-copy.ts';
 import { baselinePlan } from '../baseline-plan.ts';
-import type { InjectedBug } from '../injected-bug.ts';
+import type { KnownBug } from '../injected-bug.ts';
 
 /** The private method that decides a transaction. */
 interface Deciding {
@@ -17,7 +17,7 @@ interface Choosing {
 }
 
 /** Three nodes without faults or snapshots, whose partitions split early. */
-const change: InjectedBug['change'] = (plan) =>
+const change: KnownBug['change'] = (plan) =>
   baselinePlan(plan, {
     distancesMs: [],
     snapshotCount: 1000,
@@ -26,9 +26,8 @@ const change: InjectedBug['change'] = (plan) =>
     nodeActions: [],
   });
 
-function salvageBug(name: string, text: string, salvage: SalvageBugs): InjectedBug {
-  const seeds = Array.from({ length: 30 }, (_, i) => i + 1);
-  return { name, text, seeds, seconds: 2, change, workload: 'shards', service: shardsUnderTest({ salvage }), plants: () => ({}) };
+function salvageBug(name: string, text: string, salvage: SalvageBugs): KnownBug {
+  return { name, text, seconds: 2, change, workload: 'shards', service: shardsUnderTest({ salvage }), plants: () => ({}) };
 }
 
 function eachJournal(decorate: (journal: Journal) => void): SalvageBugs {
@@ -64,7 +63,7 @@ function fillHoles(journal: Journal): void {
 }
 
 /** Bugs in the salvage of spaces. */
-export const salvageBugs: readonly InjectedBug[] = [
+export const salvageBugs: readonly KnownBug[] = [
   salvageBug(
     'tail-ignored',
     'a salvage leaves out the entries that no survivor knows to be committed',

@@ -6,7 +6,7 @@ import { shardsUnderTest } from '../../services.ts';
 import type { Answer, Command } from '../../workloads/shards/call-faults.ts';
 import type { ShardBugs } from '../../workloads/shards/shards-workload.ts';
 import { baselinePlan } from '../baseline-plan.ts';
-import type { InjectedBug } from '../injected-bug.ts';
+import type { KnownBug } from '../injected-bug.ts';
 
 /** The private method of a partition that takes a slice. */
 interface Adopting {
@@ -14,7 +14,7 @@ interface Adopting {
 }
 
 /** Three nodes with short timeouts, and no faults other than one of these kinds every 400 ms. */
-export function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['workload']> = {}): InjectedBug['change'] {
+export function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['workload']> = {}): KnownBug['change'] {
   const times = Array.from({ length: 4 }, (_, i) => 400 + 400 * i);
   return (plan) =>
     baselinePlan(plan, {
@@ -25,9 +25,8 @@ export function only(kinds: readonly NodeActionKind[], workload: Partial<Plan['w
     });
 }
 
-export function shardBug(name: string, text: string, change: InjectedBug['change'], bugs: ShardBugs): InjectedBug {
-  const seeds = Array.from({ length: 30 }, (_, i) => i + 1);
-  return { name, text, seeds, seconds: 2, change, workload: 'shards', service: shardsUnderTest(bugs), plants: () => ({}) };
+export function shardBug(name: string, text: string, change: KnownBug['change'], bugs: ShardBugs): KnownBug {
+  return { name, text, seconds: 2, change, workload: 'shards', service: shardsUnderTest(bugs), plants: () => ({}) };
 }
 
 function afterEachCommand(change: (machine: PartitionMachine) => void): ShardBugs {
@@ -75,7 +74,7 @@ const isVoteLost = (command: Command, answer: Answer): boolean =>
   command.do === 'prepare' && answer.is === 'error' && answer.error.outcome === 'unknown';
 
 /** Bugs in transactions, reads and splits. */
-export const shardBugs: readonly InjectedBug[] = [
+export const shardBugs: readonly KnownBug[] = [
   shardBug(
     'unfenced-ask',
     'a partition that has answered "never" for a transaction still accepts its late prepare',

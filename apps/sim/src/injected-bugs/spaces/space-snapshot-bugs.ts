@@ -1,7 +1,7 @@
 import type { PartitionMachine, Shards } from '@quorate/shards/assembly';
 import type { ShardBugs } from '../../workloads/shards/shards-workload.ts';
 import type { Pinning } from '../../workloads/shards/snapshot-faults.ts';
-import type { InjectedBug } from '../injected-bug.ts';
+import type { KnownBug } from '../injected-bug.ts';
 import { only, shardBug } from './shard-bugs.ts';
 
 type Answered = (error: unknown, reply?: unknown) => void;
@@ -69,7 +69,7 @@ const ownedForServed: ShardBugs = {
 const duringHandovers = only(['delay-reads', 'delay-handovers'], { keys: 12 });
 
 /** Bugs in snapshots of spaces. */
-export const spaceSnapshotBugs: readonly InjectedBug[] = [
+export const spaceSnapshotBugs: readonly KnownBug[] = [
   shardBug('one-round', 'a snapshot does not compare its pins with those of an earlier round', only(['delay-reads']), {
     shards: (shards) => void (roundsOf(shards).agree = () => true),
   }),

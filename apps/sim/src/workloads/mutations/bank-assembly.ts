@@ -4,14 +4,15 @@ import type { Assembly, SimulationContext } from '@quorate/simulator';
 import { assembly } from '@quorate/testing/seeds';
 import { decorateCore } from '../../injected-bugs/decorate.ts';
 import type { ProtocolUnderTest } from '../../protocols.ts';
-import { bankMachine } from './bank.ts';
+import { bankMachine } from './bank-machine.ts';
+import { releaseAt } from './bank-plan.ts';
 
 const rejectedShare = 0.1;
 
 /** Assembles members whose code differs at each start. With two seeds in three, their cores also reject proposals during the faults. */
 export function bankAssembly({ world, plan }: SimulationContext, protocol: ProtocolUnderTest): Assembly {
   const random = world.chance.stream(drawKinds.workload, 1);
-  const plain = assembly(protocol, plan, { stateMachine: () => bankMachine(random) });
+  const plain = assembly(protocol, plan, { stateMachine: () => bankMachine(random, releaseAt(plan, world.time.nowMs)) });
   // The checks of an overload assume that nothing else delays a command.
   if (plan.seed % 3 === 0 || plan.actions.some(({ kind }) => kind === 'overload')) return plain;
   const rejects = (): boolean => world.time.nowMs < plan.chaosMs && random() < rejectedShare;

@@ -1,5 +1,5 @@
 import type { Ledger } from '@quorate/simulator';
-import { emptyBank, pay } from './bank.ts';
+import { emptyBank, pay, upgrade } from './bank.ts';
 import type { Bank, Receipt } from './bank.ts';
 
 /**
@@ -17,13 +17,15 @@ export class BankHistory {
   private readonly answers: { readonly call: number; readonly receipt: Receipt }[] = [];
   private readonly applied = new Set<number>();
   private readonly refused = new Set<number>();
+  private lastToken = 0;
 
   constructor(ledger: Pick<Ledger, 'violate'>) {
     this.ledger = ledger;
   }
 
-  /** Checks the state of a member after a patch or a snapshot. */
+  /** Checks the state of a member after an entry or a snapshot. */
   reached(member: number, bank: Bank): void {
+    this.noteUpgrade(bank);
     if (bank.revision === this.states.length) this.extend(bank);
     const [text, expected] = [JSON.stringify(bank), this.states[bank.revision]];
     if (text !== expected)
@@ -53,7 +55,9 @@ export class BankHistory {
   }
 
   read(floor: number, text: string): void {
-    const { revision } = JSON.parse(text) as Bank;
+    const bank = JSON.parse(text) as Bank;
+    const { revision } = bank;
+    this.noteUpgrade(bank);
     if (text !== this.states[revision]) this.ledger.violate('linearizable', `a read returned ${text}, which was never applied`);
     this.saw('a read', floor, revision);
   }
@@ -63,12 +67,29 @@ export class BankHistory {
     this.checkOutcome(call);
   }
 
+  /** Notes that a leader task has begun. The leader has applied all entries of earlier tenures by then. */
+  tenureBegan(token: number): void {
+    this.lastToken = Math.max(this.lastToken, token);
+  }
+
+  private noteUpgrade({ upgradedAt }: Bank): void {
+    const bank = upgradedAt === this.states.length ? this.bankAt(upgradedAt - 1) : undefined;
+    if (bank === undefined || bank.upgradedAt !== undefined) return;
+    upgrade(bank);
+    this.states.push(JSON.stringify(bank));
+  }
+
   private extend({ revision, recent }: Bank): void {
     const [bank, payment] = [this.bankAt(revision - 1), recent.at(-1)];
     if (bank === undefined || payment === undefined) return;
     const receipt = pay(bank, payment);
     if (receipt.isRefused) return;
     if (this.applied.has(payment.call)) this.ledger.violate('exactly-once', `call ${payment.call} was applied twice`);
+    if (payment.token !== undefined && payment.token < this.lastToken)
+      this.ledger.violate(
+        'fenced-tasks',
+        `call ${payment.call} of tenure ${payment.token} took effect in tenure ${this.lastToken}`,
+      );
     this.states.push(JSON.stringify(bank));
     this.receipts.set(payment.call, JSON.stringify(receipt));
     this.applied.add(payment.call);

@@ -1,14 +1,13 @@
-import type { Stamp } from '@quorate/interface';
-import { defineState } from '@quorate/member';
-import type { Output } from '@quorate/member';
-import { plainMachine } from '@quorate/member/assembly';
-
 /** What a caller asks for. Each call has its own number. */
 export interface Order {
   readonly call: number;
   readonly from: string;
   readonly to: string;
   readonly amount: number;
+  /** Makes the bank keep a memo of the call, so that the state grows, or drop all memos. */
+  readonly memo?: 'keep' | 'drop';
+  /** The fencing token of the leader task that has sent the order. */
+  readonly token?: number;
 }
 
 /** An order, with the inputs that only the process which ran it had. */
@@ -19,11 +18,14 @@ export interface Payment extends Order {
 }
 
 export interface Bank {
-  /** The number of payments that have succeeded. */
+  /** The number of payments that have succeeded, and of upgrades. */
   revision: number;
   accounts: Record<string, { balance: number }>;
   /** The latest payments, oldest first. */
   recent: Payment[];
+  memos?: { readonly call: number }[];
+  /** The revision that the upgrade has made. */
+  upgradedAt?: number;
 }
 
 /** The reply of a payment, or the field `receipt` of its error. It names the revision on which the payment ran. */
@@ -37,8 +39,6 @@ export interface Receipt {
 export const emptyBank: Bank = { revision: 0, accounts: {}, recent: [] };
 export const openingBalance = 100;
 const maxRecent = 4;
-/** A refusal names the location of its error. That location differs in the bundle, where a seed would then not replay. */
-const stack = 'RangeError\n    at pay (bank.js:10:1)';
 
 /** Changes the bank, even if the payment is refused. Members run it on a draft, and the checker runs it on a plain copy. */
 export function pay(bank: Bank, payment: Payment): Receipt {
@@ -49,6 +49,8 @@ export function pay(bank: Bank, payment: Payment): Receipt {
   source.balance -= amount + fee;
   const receipt = { payment, revision, balance: source.balance, isRefused: source.balance < 0 || draw < 0.1 };
   if (receipt.isRefused) return receipt;
+  if (payment.memo === 'keep') bank.memos = [...(bank.memos ?? []), { call: payment.call }];
+  if (payment.memo === 'drop') delete bank.memos;
   const target = bank.accounts[to];
   if (target === undefined) bank.accounts = { ...bank.accounts, [to]: { balance: amount } };
   else target.balance += amount;
@@ -59,30 +61,13 @@ export function pay(bank: Bank, payment: Payment): Receipt {
   return receipt;
 }
 
-/** Returns the state machine of one process, which has its own fee. */
-export function bankMachine(
-  random: () => number,
-): ReturnType<typeof plainMachine<Bank, never, unknown>> & { stateHash(): number } {
-  const fee = Math.floor(random() * 10);
-  const machine = plainMachine(
-    defineState({
-      name: 'bank',
-      initial: emptyBank,
-      mutations: {
-        pay(bank, { order }: { order: Order }, { wallMs }) {
-          const receipt = pay(bank, { ...order, fee, draw: random(), atMs: wallMs });
-          if (receipt.isRefused) throw Object.assign(new RangeError('the payment was refused'), { receipt, stack });
-          return receipt;
-        },
-        // The event makes the patch as large as the command, and tells which command it stands for.
-        load: (_bank, command: object, _stamp: Stamp, out: Output) => out.emit(command),
-      },
-    }),
-  );
-  return machine as typeof machine & { stateHash(): number };
+/** The change of version 2. Running it twice, or at another entry, gives another bank. */
+export function upgrade(bank: Bank): void {
+  bank.upgradedAt = ++bank.revision;
+  for (const account of Object.values(bank.accounts)) account.balance += 1;
 }
 
-/** Returns the last event of a patch, or its answer if it has no events. */
+/** Returns the last event of a patch, or its answer if it has no events. A command has only one line. */
 export function lastLine(patch: Uint8Array): Uint8Array {
   return patch.subarray(patch.lastIndexOf(0x0a) + 1);
 }

@@ -4,7 +4,7 @@ import { runtimeCodec } from '@quorate/codec-protobuf';
 import { at, decodeText } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
 import { decodeReply, encodeCommand, wholeState } from '@quorate/member/assembly';
-import type { Done } from '@quorate/replica';
+import type { Done, Replica } from '@quorate/replica';
 import { clientUrl, drawKinds, logarithm, skipStaleMembers } from '@quorate/simulator';
 import type { Assembly, MemberRecord, Observer, SimClientProcess, SimMember, SimulationContext } from '@quorate/simulator';
 import type { CoverageCounts, MutationMark } from '../../coverage.ts';
@@ -13,8 +13,14 @@ import { pick } from '../pick.ts';
 import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../workload.ts';
 import { bankAssembly } from './bank-assembly.ts';
 import { BankHistory } from './bank-history.ts';
+import type { BankMachine } from './bank-machine.ts';
 import { lastLine, openingBalance } from './bank.ts';
-import type { bankMachine, Receipt } from './bank.ts';
+import type { Order, Receipt } from './bank.ts';
+import type { BankProcess } from './program/bank-process.ts';
+import { checkActivation, deployObserver } from './program/deploys.ts';
+import { runLeaderTask } from './program/leader-task.ts';
+import { MemoryLimit } from './program/memory-limit.ts';
+import { watchBank } from './program/watch-bank.ts';
 
 /** The maximum number of pending calls of one client. */
 const lanes = 3;
@@ -26,8 +32,13 @@ interface Caller extends SimClientProcess {
   readonly client: Client;
 }
 
-/** For an injected bug: returns the answer that a member gives without submitting the command. */
-export type EarlyAnswer = (member: SimMember, command: Uint8Array) => Uint8Array | undefined;
+/** The places at which bugs are injected. */
+export interface MutationBugs {
+  /** Returns the answer that a member gives without submitting the command. */
+  readonly earlyAnswer?: (member: SimMember, command: Uint8Array) => Uint8Array | undefined;
+  /** Changes a replica before the program uses it. */
+  readonly replica?: (replica: Replica) => void;
+}
 
 /** Sends payments through the sessions of clients and directly to members, with and without ids, and reads the bank. */
 export class MutationsWorkload implements CheckedWorkload {
@@ -39,7 +50,8 @@ export class MutationsWorkload implements CheckedWorkload {
   /** Counts only the calls of clients, because a call at a member may end with its process. */
   pending = 0;
   private readonly scene: SimulationContext;
-  private readonly earlyAnswer: EarlyAnswer | undefined;
+  private readonly bugs: MutationBugs;
+  private readonly memory: MemoryLimit | undefined;
   private readonly history: BankHistory;
   private readonly random: () => number;
   private readonly unknown = new Map<number, UnknownCall>();
@@ -48,17 +60,30 @@ export class MutationsWorkload implements CheckedWorkload {
   private calls = 0;
   private isResting = false;
 
-  constructor(scene: SimulationContext, protocol: ProtocolUnderTest, earlyAnswer?: EarlyAnswer) {
+  constructor(scene: SimulationContext, protocol: ProtocolUnderTest, bugs: MutationBugs) {
     const { world, cluster, plan } = scene;
     this.scene = scene;
-    this.earlyAnswer = earlyAnswer;
+    this.bugs = bugs;
     this.history = new BankHistory(world.ledger);
     this.random = world.chance.stream(drawKinds.workload, 0);
     this.clients = Array.from({ length: plan.workload.clients }, () => world.client());
-    this.assembly = bankAssembly(scene, protocol);
+    const count = this.count.bind(this);
+    const limitBytes = plan.program?.memoryLimitBytes ?? 0;
+    this.memory = limitBytes > 0 ? new MemoryLimit(scene, limitBytes, count) : undefined;
+    const assemble = bankAssembly(scene, protocol);
+    this.assembly = (context) => {
+      const parts = assemble(context);
+      const [{ record }, machine] = [cluster.member(context.member), parts.stateMachine as BankMachine];
+      return {
+        ...parts,
+        onCreated: (replica) => this.runProgram({ scene, record, host: context.host, replica, machine, count }),
+      };
+    };
+    world.ledger.add(deployObserver(scene, count));
     const reached = ({ id }: MemberRecord): void => {
-      const machine = cluster.member(id).parts?.stateMachine as ReturnType<typeof bankMachine>;
+      const machine = cluster.member(id).parts?.stateMachine as BankMachine;
       this.history.reached(id, machine.state());
+      this.memory?.check(id, machine);
     };
     this.observer = skipStaleMembers({ applied: reached, restored: reached });
   }
@@ -102,8 +127,21 @@ export class MutationsWorkload implements CheckedWorkload {
   }
 
   check(): void {
+    checkActivation(this.scene);
     this.history.check();
     this.judgement = { operations: this.calls, partitions: 1, unknownPartitions: 0 };
+  }
+
+  private runProgram(process: BankProcess): void {
+    this.bugs.replica?.(process.replica);
+    this.memory?.impose(process);
+    watchBank(process);
+    if (this.scene.plan.program?.hasLeaderTask !== true) return;
+    const caller = { number: this.clients.length };
+    runLeaderTask(process, {
+      began: (token) => this.history.tenureBegan(token),
+      payment: (token) => (this.isResting ? undefined : this.payment(caller, 1, token)),
+    });
   }
 
   private think(caller: Caller): void {
@@ -150,7 +188,7 @@ export class MutationsWorkload implements CheckedWorkload {
       const { process, replica } = member;
       if (process === undefined) return done(undefined, undefined);
       process.input(() => {
-        const early = options === undefined ? this.earlyAnswer?.(member, command) : undefined;
+        const early = options === undefined ? this.bugs.earlyAnswer?.(member, command) : undefined;
         if (early === undefined) replica?.hooks?.execute?.(command, process.host.monotonicMs() + this.timeoutMs(), options, done);
         else done(undefined, early);
       });
@@ -160,23 +198,29 @@ export class MutationsWorkload implements CheckedWorkload {
 
   /** Draws a payment. `done` takes the result of each attempt, or neither an error nor a reply if it was not sent. */
   private payment(
-    { number }: Caller,
+    { number }: Pick<Caller, 'number'>,
     attempts: number,
+    token?: number,
   ): { readonly call: number; readonly command: Uint8Array; readonly done: Done } {
-    const { history, unknown } = this;
+    const { history, unknown, memory } = this;
     const [call, { floor }] = [++this.calls, history];
-    const order = {
+    const order: Order = {
       call,
       from: pick(accounts, this.random()),
       to: pick(accounts, this.random()),
       amount: Math.floor(this.random() * openingBalance),
+      ...(memory && { memo: memory.memo }),
+      ...(token !== undefined && { token }),
     };
     unknown.set(call, { process: number, text: `pay ${JSON.stringify(order)}`, calledMs: this.scene.world.time.nowMs });
     let failures = 0;
     const done: Done = (error, reply) => {
+      if (error !== undefined) memory?.failed(order, error);
       if (reply !== undefined) {
         if (!unknown.delete(call)) this.count('repeated id answered');
-        history.answered(call, floor, this.receiptOf(reply));
+        const receipt = this.receiptOf(reply);
+        history.answered(call, floor, receipt);
+        if (!receipt.isRefused) memory?.paid(order);
       } else if (error?.outcome !== 'unknown' && ++failures === attempts) {
         unknown.delete(call);
         history.notApplied(call);

@@ -6,7 +6,7 @@ import type { NodeActionKind } from '../../nodes/node-plan.ts';
 import { pick } from '../pick.ts';
 import { withRangeActions } from './range-actions.ts';
 
-/** A kind that is listed twice is drawn twice as often. A change gives every seed another plan. */
+/** A kind that is listed twice is drawn twice as often. */
 const kinds: readonly NodeActionKind[] = [
   ...(['lose-region', 'cut-off-region', 'stop-directory', 'break-replica', 'add-node', 'drain-node', 'replace-node'] as const),
   ...(['move-group', 'set-placement', 'drop-space', 'drop-space', 'stop-handover', 'stop-handover'] as const),

@@ -3,9 +3,6 @@ import type { Action, FaultKind, Plan, PlannedCall } from '@quorate/simulator';
 import { drawPlanFor } from './protocols.ts';
 import type { SimulatedProtocol } from './protocols.ts';
 
-/** `drawPlan` adds scenarios to seeds from this one on, and membership changes to the odd ones among them. */
-const seedWithAllFaults = 5_000_000;
-
 /** The settings that decide the plan of a run. */
 export interface PlanSettings {
   readonly seed: number;
@@ -13,19 +10,17 @@ export interface PlanSettings {
   readonly skipFaults: readonly FaultKind[];
 }
 
-/** Draws a plan in which every kind of fault can occur, whatever the seed, together with the calls of its clients. */
+/** Draws a plan together with the calls of its clients. */
 export function fuzzPlan(protocol: SimulatedProtocol, { seed, seconds, skipFaults }: PlanSettings): Plan {
   const random = createRandomSource(seed);
   const next = random.stream(drawKinds.workload);
-  const choice = { seed: seedWithAllFaults + (next() < 0.3 ? 1 : 0), chaosMs: seconds * 1000 };
-  const plan = drawPlanFor(protocol, random, choice);
+  const plan = drawPlanFor(protocol, random, { seed, chaosMs: seconds * 1000 });
   const machines = plan.voters + plan.learners + (plan.spares ?? 0);
   // A ring of three always cuts the same link, whereas a bridge varies it.
   const effective = (action: Action): Action =>
     action.kind === 'ring' && machines <= 3 ? { ...action, kind: 'bridge' } : action;
   return {
     ...plan,
-    seed,
     // The simulator's time limits must follow a core that has a timeout of its own.
     electionTimeoutMs: protocol.core(plan).electionTimeoutMs ?? plan.electionTimeoutMs,
     wipesMajority: plan.wipesMajority && !skipFaults.includes('wipe'),

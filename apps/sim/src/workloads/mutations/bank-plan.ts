@@ -1,0 +1,61 @@
+import { createRandomSource, drawKinds } from '@quorate/simulator';
+import type { Action, Plan } from '@quorate/simulator';
+import { hasScenario } from '../../scrub/with-scrub.ts';
+import { pick } from '../pick.ts';
+import type { Release } from './bank-machine.ts';
+
+const mutations = { version: 1, hasCommands: false };
+const commands = { ...mutations, hasCommands: true };
+const upgraded = { ...mutations, version: 2 };
+
+/** The releases that a run deploys in turn. The longest sequence rolls the move to mutations back once. */
+const deploys: readonly (readonly Release[])[] = [
+  [mutations],
+  [mutations, upgraded],
+  [mutations, upgraded],
+  [commands, mutations],
+  [commands, mutations, upgraded],
+  [commands, mutations, commands, mutations],
+];
+
+/** Adds rolling deploys, a leader task and a memory limit to a plan, each by chance. */
+export function bankPlan(plan: Plan): Plan {
+  const next = createRandomSource(plan.seed).stream(drawKinds.plan, 600);
+  const sequence = pick(deploys, next());
+  const stepMs = plan.chaosMs / sequence.length;
+  const releases = sequence.map((release, i) => ({ ...release, fromMs: i * stepMs }));
+  // A scenario's checks allow no further restarts, so only its own faults bring in the new code.
+  const restarts = hasScenario(plan)
+    ? []
+    : releases.slice(1).flatMap(({ fromMs }) => rollingRestart(plan, fromMs, stepMs * next()));
+  // A small limit lets few commands be in flight, and the checks of an overload assume the full capacity.
+  const memoryLimitBytes = plan.enabled.includes('overload') ? 0 : pick([0, 0, 8192, 12_288], next());
+  return {
+    ...plan,
+    // A patch fills the smallest message that plans allow. At the full rate, a member that lags would fall ever further behind.
+    workload: { ...plan.workload, operationsPerSecond: Math.max(plan.workload.operationsPerSecond / 4, 20) },
+    program: { releases, hasLeaderTask: next() < 0.6, memoryLimitBytes },
+    enabled: [...new Set([...plan.enabled, ...restarts.map(({ kind }) => kind)])],
+    actions: [...plan.actions, ...restarts],
+  };
+}
+
+/** Restarts each machine once within `spanMs`. */
+export function rollingRestart({ voters, learners, spares = 0 }: Plan, fromMs: number, spanMs: number): Action[] {
+  const length = voters + learners + spares;
+  return Array.from({ length }, (_, i) => ({
+    atMs: fromMs + (i * spanMs) / length,
+    kind: 'stop',
+    member: i + 1,
+    peer: 1,
+    forMs: 50,
+    amount: 0,
+  }));
+}
+
+/** Returns the release that a process runs if it starts at `nowMs`. */
+export function releaseAt({ program }: Plan, nowMs: number): Release {
+  const releases = program?.releases ?? [];
+  const release = releases.findLast(({ fromMs }) => fromMs <= nowMs) ?? mutations;
+  return { ...release, isDeterministic: releases.some(({ hasCommands }) => hasCommands) };
+}

@@ -1,3 +1,0 @@
-import { seedRunner, testFailedSeeds } from './fixtures/seeds.ts';
-
-testFailedSeeds(seedRunner());

@@ -1,0 +1,57 @@
+import { referencePlan } from '@quorate/simulator';
+import type { Plan } from '@quorate/simulator';
+import { expect, test } from 'vitest';
+import { baselinePlan } from '../../src/injected-bugs/baseline-plan.ts';
+import { protocolNamed } from '../../src/protocols.ts';
+import { shapedPlan } from '../../src/shrink/plan-shape.ts';
+import { serviceSubject } from '../../src/subject.ts';
+import { bankPlan, rollingRestart } from '../../src/workloads/mutations/bank-plan.ts';
+
+const raft = protocolNamed('raft') ?? expect.unreachable();
+const calm = baselinePlan(referencePlan(3, 4500), { workload: { clients: 2, operationsPerSecond: 40, keys: 1 } });
+const releases = [
+  { fromMs: 0, version: 1, hasCommands: true },
+  { fromMs: 1000, version: 1, hasCommands: false },
+  { fromMs: 2500, version: 2, hasCommands: false },
+];
+const plan: Plan = {
+  ...calm,
+  program: { releases, hasLeaderTask: true, memoryLimitBytes: 8192 },
+  actions: [1000, 2500].flatMap((fromMs) => rollingRestart(calm, fromMs, 1200)),
+};
+
+test('one run moves from commands and upgrades, beside a leader task, watchers and a full state', () => {
+  const { violations, marks, ending } = serviceSubject(raft, 'mutations').run(plan);
+  expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
+  expect(marks['state upgraded']).toBe(1);
+  expect(marks['patch after a command']).toBe(marks['command after a patch'] + 1);
+  for (const mark of ['leader task paid', 'watcher woken', 'payment refused for memory', 'full state freed'] as const)
+    expect(marks[mark], mark).toBeGreaterThan(0);
+});
+
+test('an upgrade that never becomes active is reported', () => {
+  const subject = serviceSubject(raft, 'mutations', () => ({ machine: (machine) => ({ ...machine, version: 1 }) }));
+  // The recovery keeps all members in only some seeds.
+  const isReported = (seed: number): boolean =>
+    subject.run({ ...plan, seed }).violations.some(({ text }) => text.includes('but it is not active'));
+  expect([1, 2, 3, 4, 5, 6].some(isReported)).toBe(true);
+});
+
+test('each deploy of a drawn plan restarts every machine before the next deploy', () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    const { program, actions, chaosMs } = bankPlan({ ...calm, seed, learners: 1, spares: 1 });
+    const starts = (program ?? expect.unreachable()).releases.map(({ fromMs }) => fromMs);
+    const restarted = starts.map((fromMs, i) =>
+      actions.filter(({ atMs }) => atMs >= fromMs && atMs < (starts[i + 1] ?? chaosMs)).map(({ member }) => member),
+    );
+    expect(restarted).toEqual(starts.map((_, i) => (i === 0 ? [] : [1, 2, 3, 4, 5])));
+  }
+});
+
+test('a saved plan keeps its program, which is checked', () => {
+  expect(shapedPlan(plan)).toEqual({ plan, unknown: [] });
+  expect(shapedPlan({ ...plan, program: null })).toEqual({ problem: 'plan.program must be an object' });
+  expect(shapedPlan({ ...plan, program: { ...plan.program, releases: [1] } })).toEqual({
+    problem: 'plan.program.releases[0] must be an object',
+  });
+});
