@@ -38,7 +38,7 @@ describe.each([
 
   test('if it closes during a read', () => {
     const { disk, snapshots, close } = opened();
-    const writer = now(disk, (done) => snapshots.writer(sampleMeta(5), false, done)) as SnapshotWriter;
+    const writer = now<SnapshotWriter | Failure>(disk, (done) => snapshots.writer(sampleMeta(5), false, done)) as SnapshotWriter;
     now(disk, (done) => writer.finish(0, done));
     snapshots.read(sampleMeta(5).id, 0, 1, () => undefined);
     close();
