@@ -19,6 +19,8 @@ const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
 };
 
 const windows = { heldFiles: 0 };
+const plainProgram = { releases: [], hasLeaderTask: false, memoryLimitBytes: 0 };
+const firstRelease = { fromMs: 0, version: 1, hasCommands: false };
 
 type OptionalKey<T> = { [K in keyof T]-?: undefined extends T[K] ? K : never }[keyof T];
 
@@ -34,7 +36,7 @@ export function shapedPlan(
   for (const [name, number] of Object.entries({ seed, chaosMs }))
     if (typeof number !== 'number') return { problem: `plan.${name} is ${JSON.stringify(number)}, but must be a number` };
   const defaults = referencePlan(Number(seed), Number(chaosMs));
-  const plan = completed(defaults, value) as Plan;
+  const plan = withCompleteProgram(completed(defaults, value) as Plan);
   const problem =
     differenceOf(defaults, plan, 'plan') ??
     actionsProblem(plan.actions) ??
@@ -46,9 +48,12 @@ export function shapedPlan(
     (plan.disk.windows === undefined ? undefined : differenceOf(windows, plan.disk.windows, 'plan.disk.windows')) ??
     lifecycleProblem(plan) ??
     nodesProblem(plan);
-  return problem === undefined
-    ? { plan, unknown: unknownFields({ ...defaults, ...optionalFields, disk: { ...defaults.disk, windows } }, value, 'plan') }
-    : { problem };
+  if (problem !== undefined) return { problem };
+  const known = { ...defaults, ...optionalFields, disk: { ...defaults.disk, windows }, program: plainProgram };
+  const ofReleases = plan.program?.releases.flatMap((each, i) =>
+    unknownFields(firstRelease, each, `plan.program.releases[${i}]`),
+  );
+  return { plan, unknown: [...unknownFields(known, value, 'plan'), ...(ofReleases ?? [])] };
 }
 
 /** True for a JSON object. */
@@ -100,12 +105,22 @@ function enginesProblem(engines: Plan['engines']): string | undefined {
   return engines === undefined ? undefined : differenceOf(like, engines, 'plan.engines');
 }
 
-function programProblem(program: Plan['program']): string | undefined {
-  if (program === undefined) return undefined;
-  const release = { fromMs: 0, version: 0, hasCommands: false };
+function withCompleteProgram(plan: Plan): Plan {
+  if (!isRecord(plan.program)) return plan;
+  const program = { ...plainProgram, ...plan.program };
+  const releases = Array.isArray(program.releases)
+    ? program.releases.map((each) => completed(firstRelease, each))
+    : program.releases;
+  return { ...plan, program: { ...program, releases } } as Plan;
+}
+
+function programProblem(program: Plan['program'] = plainProgram): string | undefined {
+  const releaseProblem = (release: typeof firstRelease, path: string): string | undefined =>
+    differenceOf(firstRelease, release, path) ??
+    ([1, 2].includes(release.version) ? undefined : `${path}.version is ${release.version}, but must be 1 or 2`);
   return (
-    differenceOf({ releases: [], hasLeaderTask: false, memoryLimitBytes: 0 }, program, 'plan.program') ??
-    program.releases.map((each, i) => differenceOf(release, each, `plan.program.releases[${i}]`)).find(Boolean)
+    differenceOf(plainProgram, program, 'plan.program') ??
+    program.releases.map((each, i) => releaseProblem(each, `plan.program.releases[${i}]`)).find(Boolean)
   );
 }
 

@@ -55,3 +55,15 @@ test('a saved plan keeps its program, which is checked', () => {
     problem: 'plan.program.releases[0] must be an object',
   });
 });
+
+test('a program that is written by hand gets defaults, and its mistakes are named', () => {
+  const shaped = (program: object) => shapedPlan({ seed: 1, chaosMs: 1000, program });
+  expect(shaped({ limit: 1, releases: [{ version: 2, atMs: 5 }] })).toMatchObject({
+    plan: { program: { hasLeaderTask: false, memoryLimitBytes: 0, releases: [{ fromMs: 0, version: 2, hasCommands: false }] } },
+    unknown: ['plan.program.limit', 'plan.program.releases[0].atMs'],
+  });
+  expect(shaped({ releases: [{ version: -2 }] })).toEqual({
+    problem: 'plan.program.releases[0].version is -2, but must be 1 or 2',
+  });
+  expect(shaped({ releases: 2 })).toEqual({ problem: 'plan.program.releases must be an array' });
+});
