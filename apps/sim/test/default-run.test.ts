@@ -56,3 +56,12 @@ test('a plan counts only the faults that it has', () => {
   const nodeActions = [1, 2].map((id) => ({ id, atMs: 0, kind: 'add-node', forMs: 0 }));
   expect(drawnFaults({ ...referencePlan(1, 1000), program, nodeActions })).toEqual({ 'add-node': 2 });
 });
+
+test.each([
+  ['kv', true],
+  ['groups', false],
+])('the default seeds of %s draw the slow transfer of a checkpoint: %s', (workload, isDrawn) => {
+  const subject = subjectOf({ protocol: 'raft', workload }, undefined);
+  const plans = Array.from({ length: 100 }, (_, i) => subject.planOf(i + 1, 8));
+  expect(plans.some(({ engines }) => engines?.catchUpMs !== undefined)).toBe(isDrawn);
+});

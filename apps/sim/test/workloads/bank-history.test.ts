@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { BankHistory } from '../../src/workloads/mutations/bank-history.ts';
-import { emptyBank, pay } from '../../src/workloads/mutations/bank.ts';
+import { emptyBank, pay, upgrade } from '../../src/workloads/mutations/bank.ts';
 import type { Bank } from '../../src/workloads/mutations/bank.ts';
+import { deployObserver } from '../../src/workloads/mutations/program/deploys.ts';
 
 function after(before: Bank, call: number, amount: number) {
   const bank = structuredClone(before);
@@ -27,4 +28,22 @@ test.each<[string, string | undefined, (history: BankHistory) => void]>([
   act(history);
   history.check();
   expect(found[0]).toBe(invariant);
+});
+
+test('a read may be the first to see an upgrade, which happens only once', () => {
+  const found: string[] = [];
+  const history = new BankHistory({ violate: (name) => void found.push(name) });
+  const bank = structuredClone(emptyBank);
+  for (const expected of [[], ['linearizable']]) {
+    upgrade(bank);
+    history.read(0, JSON.stringify(bank));
+    expect(found).toEqual(expected);
+  }
+});
+
+test('an entry that a second member applies does not count as another upgrade', () => {
+  const counted: string[] = [];
+  const observer = deployObserver({} as never, (mark) => counted.push(mark));
+  for (const index of [1, 2, 1, 2]) observer.applied?.({} as never, new Uint8Array(1), { index, version: index } as never);
+  expect(counted).toEqual(['state upgraded']);
 });

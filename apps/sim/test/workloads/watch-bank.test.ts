@@ -1,0 +1,35 @@
+import type { ReplicaObserver } from '@quorate/replica';
+import { expect, test, vi } from 'vitest';
+import { watchBank } from '../../src/workloads/mutations/program/watch-bank.ts';
+
+test.each([
+  ['payments in order', ['pay 1', 'pay 2'], undefined],
+  ['a gap that a snapshot explains', ['pay 1', 'restore 5', 'pay 6'], undefined],
+  ['a missing event', ['pay 1', 'pay 3'], 'announced revision 3 after 1'],
+  ['an event that is repeated after a snapshot', ['pay 1', 'restore 1', 'pay 1'], 'announced revision 1 after 1'],
+  ['a silent change', ['pay 1', 'change 2'], 'went from revision 1 to 2 without waking its watchers'],
+])('the check of watchers judges %s', (_, steps, problem) => {
+  const [observe, at, violate] = [
+    vi.fn<(observer: ReplicaObserver) => void>(),
+    vi.fn<(ms: number, run: () => void) => void>(),
+    vi.fn<() => void>(),
+  ];
+  const bank = { revision: 0 };
+  watchBank({
+    scene: { world: { ledger: { violate } } },
+    record: { id: 1 },
+    host: { at, monotonicMs: () => 0 },
+    replica: { hooks: { observe, servePolls: () => false } },
+    machine: { state: () => bank },
+    count: () => undefined,
+  } as never);
+  const [observer] = observe.mock.lastCall ?? expect.unreachable();
+  for (const [i, step] of steps.entries()) {
+    const [what, revision] = step.split(' ');
+    bank.revision = Number(revision);
+    if (what === 'pay') observer.applied([{ json: JSON.stringify(bank) }], { index: i + 1 } as never, false);
+    if (what === 'restore') observer.restored(i + 1, false);
+    at.mock.lastCall?.[1]();
+  }
+  expect(violate.mock.calls).toEqual(problem === undefined ? [] : [['true-watches', `member 1 ${problem}`]]);
+});
