@@ -3,6 +3,8 @@ import { at, invariant } from '@quorate/interface';
 /** A callback with the time at which it is due. */
 export interface Deadline {
   readonly deadlineMs: number;
+  /** When the deadline was set. One that had passed by then is late only from this time. */
+  readonly setMs: number;
   /** Callbacks with equal deadlines run in the order in which they were added. */
   readonly order: number;
   readonly run: () => void;

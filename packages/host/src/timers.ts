@@ -51,7 +51,7 @@ export function createTimers(monotonicMs: () => number): Timers {
     for (let first = heap.first(); first !== undefined && first.deadlineMs <= nowMs; first = heap.first()) {
       heap.remove(first);
       due.push(first);
-      worstMs = Math.max(worstMs, nowMs - first.deadlineMs);
+      worstMs = Math.max(worstMs, nowMs - Math.max(first.deadlineMs, first.setMs));
     }
     // The native timer is set before the callbacks run, so that one that throws does not stop all later timers.
     arm();
@@ -61,7 +61,7 @@ export function createTimers(monotonicMs: () => number): Timers {
 
   return {
     at: (deadlineMs, run) => {
-      const deadline: Deadline = { deadlineMs, order: order++, run, position: -1, cancelled: false };
+      const deadline: Deadline = { deadlineMs, setMs: monotonicMs(), order: order++, run, position: -1, cancelled: false };
       heap.add(deadline);
       if (heap.first() === deadline || heap.size === 1) arm();
       return {

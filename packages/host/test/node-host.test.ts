@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { DeadlineHeap } from '../src/deadline-heap.ts';
 import type { Deadline } from '../src/deadline-heap.ts';
 import { nodeHost } from '../src/node/node-host.ts';
+import { createTimers } from '../src/timers.ts';
 
 describe('timers', () => {
   test('run in the order of their deadlines, and never early', async () => {
@@ -55,6 +56,19 @@ describe('timers', () => {
     expect(fired).toEqual([]);
   });
 
+  test('one that is set in the past is late only from the moment at which it was set', async () => {
+    let nowMs = 9000;
+    const timers = createTimers(() => nowMs);
+    const fired: number[] = [];
+    await new Promise<void>((resolve) => {
+      timers.at(2000, () => (fired.push(2000), resolve()));
+      timers.at(1000, () => fired.push(1000));
+      nowMs += 7;
+    });
+    expect(fired).toEqual([1000, 2000]);
+    expect(timers.takeWorst()).toBe(7);
+  });
+
   test('an earlier deadline overtakes one that is set', async () => {
     const host = nodeHost();
     const fired: string[] = [];
@@ -101,7 +115,14 @@ test('the heap agrees with sorting, whatever is added and removed', () => {
     for (let step = 0; step < 60; step++) {
       const choice = random(3);
       if (choice > 0 || model.length === 0) {
-        const item: Deadline = { deadlineMs: random(20), order: step, run: () => undefined, position: -1, cancelled: false };
+        const item: Deadline = {
+          deadlineMs: random(20),
+          setMs: 0,
+          order: step,
+          run: () => undefined,
+          position: -1,
+          cancelled: false,
+        };
         heap.add(item);
         model.push(item);
       } else {

@@ -58,7 +58,7 @@ export class PlacementTask {
   }
 
   wake(): void {
-    this.alarm.set(Math.max(this.context.host.monotonicMs(), this.earliestRunMs));
+    this.alarm.set(this.earliestRunMs);
   }
 
   /** Returns false if the node must send a full report. */
