@@ -6,6 +6,8 @@ const lateMs = 200;
  */
 const firstWindowMs = 100;
 const windowMs = 250;
+/** Earlier windows lose half of their weight whenever their busy time adds up to this. */
+const memoryMs = 1000;
 
 /**
  * An adaptive limit on the work in flight, for load shedding. While nothing waits long there is no limit, so that bursts are
@@ -13,6 +15,9 @@ const windowMs = 250;
  *
  * Work may be counted in any unit, and must complete roughly in order of arrival. It completes in bursts, because disks sync in
  * batches and other members' commands lie in between. So each measurement window runs from one burst to another.
+ *
+ * A pause of the disk or the event loop also makes work wait, but the throughput around it shows only the demand, not the capacity. So
+ * little work sets no limit, a new limit allows for the earlier throughput, and a limit that was never reached ends with the backlog.
  */
 export class LoadLimit {
   /** The maximum amount of work in flight. Infinity while nothing waits long. */
@@ -36,6 +41,17 @@ export class LoadLimit {
   private reachedMs = 0;
   /** True if the current measurement window began after a long pause. */
   private afterPause = false;
+  /** True if arrivals have filled the limit since it was set. */
+  private isReached = false;
+  /** The amounts at the previous observation. */
+  private lastArrived = 0;
+  private lastInFlight = 0;
+  /** The times at which the latest period without work in flight began and ended. */
+  private idleFromMs = 0;
+  private idleToMs = 0;
+  /** The work of the recent windows, and how long the member was busy with it. Their ratio is a lower bound of the capacity. */
+  private busyDone = 0;
+  private busyMs = 0;
 
   /** `minLimit` is the amount of work that is always allowed. */
   constructor(waitMs: number, minLimit: number) {
@@ -49,20 +65,19 @@ export class LoadLimit {
    */
   observe(now: number, arrived: number, inFlight: number, reached: number): void {
     const done = arrived - inFlight;
+    const waited = this.lastInFlight;
+    if (arrived > this.lastArrived && inFlight >= this.limit) this.isReached = true;
     this.peak = Math.max(this.peak, inFlight);
+    this.track(now, arrived, inFlight);
     this.time(now, arrived, inFlight);
-    // An idle member measures nothing, so the limit of one slow moment would otherwise shed a burst that comes hours later.
-    if (inFlight === 0 && reached === this.reached && now - this.reachedMs >= this.waitMs) this.lift();
     // Throughput cannot be measured while nothing at all is applied.
     if (reached === this.reached) return;
-    const pauseMs = now - this.reachedMs;
+    const pauseMs = now - Math.max(this.reachedMs, this.idleToMs);
     this.reached = reached;
     this.reachedMs = now;
     this.longestPauseMs = Math.max(this.longestPauseMs, pauseMs);
     const late = Math.max(this.slowestMs, now - this.markMs) >= lateMs;
-    // Until the throughput is known, cap the queue near its current size. Leave some headroom, because such latency may be normal
-    // here.
-    if (late && !this.isLimited) this.limit = this.peak + this.minLimit;
+    if (late && !this.isLimited && inFlight > 0 && waited >= this.minLimit) this.limit = this.firstLimit(pauseMs);
     // A single long pause is not caused by load, so the window restarts without it. A second one in the same window is typical of
     // this disk or network, and counts.
     if (pauseMs > lateMs && !this.afterPause) {
@@ -83,6 +98,7 @@ export class LoadLimit {
    * unchanged.
    */
   suspend(now: number, arrived: number, inFlight: number): void {
+    this.track(now, arrived, inFlight);
     this.mark = arrived;
     this.markMs = now;
     this.reachedMs = now;
@@ -102,12 +118,36 @@ export class LoadLimit {
     return this.limit !== Number.POSITIVE_INFINITY;
   }
 
+  /** Notes the amounts, and the time that has passed without work. */
+  private track(now: number, arrived: number, inFlight: number): void {
+    if (this.lastInFlight === 0) {
+      this.idleToMs = now;
+      // An idle member measures nothing, so the limit of one slow moment would otherwise shed a burst that comes hours later.
+      if (now - this.idleFromMs >= this.waitMs) this.lift();
+    } else if (inFlight === 0) this.idleFromMs = now;
+    this.lastArrived = arrived;
+    this.lastInFlight = inFlight;
+  }
+
   /** Samples the latency of the work in flight. */
   private time(now: number, arrived: number, inFlight: number): void {
     if (arrived - inFlight < this.mark) return;
-    if (inFlight > 0) this.slowestMs = Math.max(this.slowestMs, now - this.markMs);
+    const latencyMs = inFlight === 0 ? 0 : now - Math.max(this.markMs, this.idleToMs);
+    this.slowestMs = Math.max(this.slowestMs, latencyMs);
+    if (latencyMs < lateMs && !this.isReached) {
+      // The backlog has gone without any shedding, so its latency was that of a pause.
+      this.slowestMs = 0;
+      this.lift();
+    }
     this.mark = arrived;
     this.markMs = now;
+  }
+
+  /** Until the capacity is known, the queue is capped near its current size. Some room is left, because such latency may be normal here. */
+  private firstLimit(pauseMs: number): number {
+    // A few milliseconds of work say little about the capacity.
+    const earlierRate = this.busyDone / Math.max(firstWindowMs, this.busyMs);
+    return Math.max(this.peak + this.minLimit, earlierRate * (this.waitMs + pauseMs));
   }
 
   /** Sets the limit from the current window. Returns false if the window is still too short. */
@@ -127,9 +167,13 @@ export class LoadLimit {
   private lift(): void {
     this.limit = Number.POSITIVE_INFINITY;
     this.rate = 0;
+    this.isReached = false;
   }
 
   private restartWindow(now: number, done: number, inFlight: number): void {
+    const weight = this.busyMs < memoryMs ? 1 : 0.5;
+    this.busyDone = weight * this.busyDone + done - this.doneBefore;
+    this.busyMs = weight * this.busyMs + now - Math.max(this.sinceMs, this.idleToMs);
     this.sinceMs = now;
     this.doneBefore = done;
     this.peak = inFlight;

@@ -146,14 +146,18 @@ describe('load shedding', () => {
     expect(service.goodput(5000)).toBeGreaterThan(0.85);
   });
 
-  test('forgets its limit once it has been idle, so that the next burst passes', () => {
+  test.each([
+    ['the cluster is idle', 2],
+    ['only other members have work', 3],
+  ])('forgets its limit while %s, so that the next burst passes', (_what, applied) => {
     const limit = new LoadLimit(waitMs, minLimit);
     limit.observe(0, 100, 100, 0);
     limit.observe(300, 100, 50, 1);
-    limit.observe(310, 100, 0, 2);
-    limit.observe(320, 100, 0, 2);
+    limit.observe(305, 170, 120, 1);
+    limit.observe(310, 170, 0, 2);
+    limit.observe(309 + waitMs, 170, 0, 2);
     expect(limit.limit).toBe(100 + minLimit);
-    limit.observe(310 + waitMs, 100, 0, 2);
+    limit.observe(310 + waitMs, 170, 0, applied);
     expect(limit.limit).toBe(Infinity);
   });
 
@@ -174,5 +178,76 @@ describe('load shedding', () => {
     expect(before).toBeLessThan(2 * waitMs);
     for (let now = 5000; now < 9000; now += 10) limit?.suspend(now, 10_000, 400);
     expect(limit?.limit).toBe(before);
+  });
+});
+
+describe('a pause', () => {
+  /** Runs one sync after another, each of which completes what arrived before it. Returns the refusals, and the limit at the end. */
+  function sync(perMs: number, syncsMs: readonly number[]): { readonly refused: number; readonly limit: number } {
+    const load = new LoadLimit(waitMs, minLimit);
+    let [now, arrived, done, refused] = [0, 0, 0, 0];
+    for (const [i, ms] of syncsMs.entries()) {
+      const written = arrived;
+      for (const endMs = now + ms; now < endMs; now++) {
+        if (arrived - done < load.limit) arrived += perMs;
+        else refused++;
+        load.observe(now, arrived, arrived - done, i);
+      }
+      done = written;
+    }
+    return { refused, limit: load.limit };
+  }
+
+  describe.each([
+    [1 / 64, 2],
+    [1, 2],
+    [1, 50],
+  ])('under %d requests a millisecond, with syncs of %i ms', (perMs, usualMs) => {
+    const usual = (length: number): number[] => Array.from({ length }, () => usualMs);
+
+    test.each([[[300]], [[1500]], [[300, 300]], [[300, 300, 300]], [[250, 2, 400]]])(
+      'of %j ms sheds nothing, and leaves no limit behind',
+      (pausesMs) => {
+        expect(sync(perMs, [...usual(500), ...pausesMs, ...usual(5)])).toEqual({ refused: 0, limit: Infinity });
+      },
+    );
+  });
+
+  test('in which little has waited sets no limit, even if a burst is the first thing to arrive', () => {
+    const limit = new LoadLimit(waitMs, minLimit);
+    limit.observe(0, 2, 2, 0);
+    limit.observe(300, 102, 101, 1);
+    expect(limit.limit).toBe(Infinity);
+  });
+
+  test('leaves room for the throughput that was reached before it, without the idle time', () => {
+    const limit = new LoadLimit(waitMs, minLimit);
+    limit.observe(1000, 50, 50, 0);
+    limit.observe(1125, 50, 0, 1);
+    limit.observe(5000, 150, 100, 1);
+    limit.observe(5300, 150, 90, 2);
+    expect(limit.limit).toBe((50 / 125) * (waitMs + 300));
+  });
+
+  test('leaves little room for a throughput of long ago', () => {
+    const limit = new LoadLimit(waitMs, minLimit);
+    limit.observe(0, 1e6, 1e6, 0);
+    for (let i = 1; i <= 300; i++) limit.observe(100 * i, 1e6 + 100 * i, 100, i);
+    limit.observe(30_300, 1e6 + 30_000, 90, 301);
+    expect(limit.limit).toBeCloseTo(waitMs + 300, -1);
+  });
+
+  test('with nothing in flight, as in a group that has quiesced, is no latency', () => {
+    const limit = new LoadLimit(waitMs, minLimit);
+    limit.observe(0, 0, 0, 0);
+    limit.observe(60_000, 100, 100, 0);
+    limit.observe(60_005, 100, 90, 1);
+    expect(limit.limit).toBe(Infinity);
+  });
+
+  test('does not keep an overload that follows it from being shed', () => {
+    const service = new Service(1, 1).run(3000, 0.2).run(300, 0.2, true).run(4000, 3).reset().run(3000, 3);
+    expect(service.goodput(3000)).toBeGreaterThan(0.98);
+    expect(Math.max(...service.tookMs)).toBeLessThan(3 * waitMs);
   });
 });

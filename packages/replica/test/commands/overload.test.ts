@@ -82,6 +82,23 @@ describe('an overloaded member', () => {
   });
 });
 
+test('after three slow syncs with little in flight, a member accepts a burst', () => {
+  const pauses = 3;
+  const scripted = new ScriptedMember();
+  const { cluster, node } = scripted;
+  scripted.give({ role: leading(1) });
+  for (let i = 0; i <= pauses; i++) cluster.submit(node, `set k${i} 1`);
+  cluster.world.pass(5);
+  scripted.give(scripted.write(1));
+  for (let index = 1; index <= pauses; index++) {
+    cluster.world.pass(300);
+    scripted.give({ commit: { index, gate: 1 } });
+  }
+  cluster.world.pass(100);
+  const burst = Array.from({ length: 64 }, () => cluster.submit(node, `set k ${'v'.repeat(8192)}`));
+  expect(burst.filter(({ error }) => error !== undefined)).toEqual([]);
+});
+
 describe('a slow member', () => {
   /** Submits commands of this size until `clients` of them are in flight. In each round the member takes 400 ms for twenty. */
   function offer(clients: number, bytes: number): { readonly refused: number; readonly inFlight: number } {
