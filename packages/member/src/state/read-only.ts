@@ -1,4 +1,5 @@
 import { argumentError } from '@quorate/interface';
+import { absent, fasterScan, type Items, itemsKey } from './list-scans.ts';
 
 /**
  * Returns a read-only view of the state. A change outside `apply` would happen on one member only, and make it diverge from the
@@ -16,8 +17,15 @@ export function readOnly<T extends object>(state: T): T {
     }
     return view;
   };
+  // The copy of a frozen list has no view, so it is scanned through its proxy.
+  const itemsOf = (list: object): Items | undefined =>
+    Array.isArray(list) && views.has(list) ? new ViewItems(list, viewOf) : undefined;
   const handler: ProxyHandler<object> = {
-    get: (target, key) => viewOf((target as Record<string | symbol, unknown>)[key]),
+    get(target, key) {
+      const value = (target as Record<string | symbol, unknown>)[key];
+      if (typeof value === 'function') return fasterScan(value);
+      return typeof key === 'symbol' && key === itemsKey ? itemsOf(target) : viewOf(value);
+    },
     getOwnPropertyDescriptor: (target, key) => {
       const found = Reflect.getOwnPropertyDescriptor(target, key);
       return found?.value === undefined ? undefined : { ...found, value: viewOf(found.value) };
@@ -31,6 +39,27 @@ export function readOnly<T extends object>(state: T): T {
     preventExtensions: refuse,
   };
   return viewOf(state) as T;
+}
+
+class ViewItems implements Items {
+  readonly proxy: object;
+  readonly #list: readonly unknown[];
+  readonly #viewOf: (value: unknown) => unknown;
+
+  constructor(list: readonly unknown[], viewOf: (value: unknown) => unknown) {
+    this.#list = list;
+    this.proxy = viewOf(list) as object;
+    this.#viewOf = viewOf;
+  }
+
+  size(): number {
+    return this.#list.length;
+  }
+
+  item(index: number): unknown {
+    const item = this.#list[index];
+    return item === undefined ? absent : this.#viewOf(item);
+  }
 }
 
 /**

@@ -1,3 +1,4 @@
+import { absent } from '../../list-scans.ts';
 import { isContainer, type Key, type View } from '../patches/store.ts';
 
 /** What the drafts of one call of a mutation share. */
@@ -7,8 +8,6 @@ export interface Call {
   isOver: boolean;
 }
 
-/** Stands for a deleted property, or a hole in a list. */
-export const absent: unique symbol = Symbol('absent');
 const draftKey = Symbol('draft');
 
 const inspection = {
@@ -40,9 +39,8 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
   readonly step: Slot;
   protected readonly call: Call;
   readonly #parent: Draft | undefined;
-  /** Most drafts have one child, and need no map. */
+  /** Most drafts have one child, and need no collection. */
   #firstChild: Draft | undefined;
-  #children: Map<Slot, Draft> | undefined;
 
   constructor(call: Call, original: object, parent: Draft | undefined, step: Key) {
     this.call = call;
@@ -57,13 +55,15 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
     return this.#parent === undefined ? [] : [...this.#parent.origin, this.step];
   }
 
+  /** Returns the draft of a child other than the first, which is the same one each time. */
+  protected abstract laterChild(slot: Slot, old: object): Draft;
   protected abstract read(key: string): unknown;
   protected abstract write(key: string, value: unknown): void;
   protected abstract listKeys(): readonly string[];
   protected abstract inherited(key: string | symbol): unknown;
 
   get(_: object, key: string | symbol): unknown {
-    const value = this.#own(key);
+    const value = this.own(key);
     if (value !== absent) return value;
     // A key from a client must not lead to the prototype of all objects.
     return key === draftKey ? this : key === '__proto__' ? undefined : this.inherited(key);
@@ -83,12 +83,12 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
   }
 
   deleteProperty(_: object, key: string | symbol): boolean {
-    if (this.#own(key) !== absent) this.write(key as string, absent);
+    if (this.own(key) !== absent) this.write(key as string, absent);
     return true;
   }
 
   has(target: object, key: string | symbol): boolean {
-    return this.#own(key) !== absent || key in target;
+    return this.own(key) !== absent || key in target;
   }
 
   ownKeys(): ArrayLike<string> {
@@ -97,7 +97,7 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
   }
 
   getOwnPropertyDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
-    const value = this.#own(key);
+    const value = this.own(key);
     const isOrdinary = key !== 'length' || target !== targets.list;
     return value === absent ? undefined : { value, writable: true, enumerable: isOrdinary, configurable: isOrdinary };
   }
@@ -115,10 +115,7 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
     if (this.written?.has(slot) === true) return this.written.get(slot);
     if (!isContainer(old)) return old === undefined ? absent : old;
     this.#firstChild ??= this.call.draftOf(old, this, slot);
-    if (this.#firstChild.step === slot) return this.#firstChild.proxy;
-    let child = (this.#children ??= new Map<Slot, Draft>()).get(slot);
-    if (child === undefined) this.#children.set(slot, (child = this.call.draftOf(old, this, slot)));
-    return child.proxy;
+    return (this.#firstChild.step === slot ? this.#firstChild : this.laterChild(slot, old)).proxy;
   }
 
   protected store(slot: Slot, value: unknown): void {
@@ -136,7 +133,7 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
       throw new TypeError('the state was used after its mutation had returned. Return what you need as the reply instead');
   }
 
-  #own(key: string | symbol): unknown {
+  private own(key: string | symbol): unknown {
     this.check();
     return typeof key === 'string' ? this.read(key) : absent;
   }

@@ -1,5 +1,6 @@
+import { absent, fasterScan, type Items, itemsKey } from '../../list-scans.ts';
 import type { Run } from '../patches/writes.ts';
-import { absent, Draft, draftBehind } from './draft.ts';
+import { Draft, draftBehind } from './draft.ts';
 
 /** The built-in versions of these methods would write every later item. */
 const methods: Readonly<Record<string | symbol, unknown>> = {
@@ -21,15 +22,32 @@ const methods: Readonly<Record<string | symbol, unknown>> = {
 };
 
 /** The draft of a list, as a piece table. Each item has a slot: its index in the original, or a higher number if the item is new. */
-export class ListDraft extends Draft<number> {
+export class ListDraft extends Draft<number> implements Items {
   readonly old: readonly unknown[] = this.call.view.items(this.original as unknown[]);
-  /** The slots of the items, in their order. No piece has both old and new slots. */
-  readonly pieces: Run[] = this.old.length === 0 ? [] : [[0, this.old.length]];
+  /** Undefined while each item is in the slot of its index, because most lists are only read. */
+  #pieces: Run[] | undefined;
+  #children: (Draft | undefined)[] | undefined;
   #length = this.old.length;
   #nextSlot = this.old.length + 1;
   /** The piece that was used last, and the index of its first item. With it, a loop over many pieces takes linear time. */
   #piece = 0;
   #start = 0;
+
+  /** The slots of the items, in their order. No piece has both old and new slots. */
+  get pieces(): Run[] {
+    return (this.#pieces ??= this.old.length === 0 ? [] : [[0, this.old.length]]);
+  }
+
+  size(): number {
+    this.check();
+    return this.#length;
+  }
+
+  item(index: number): unknown {
+    if (index >= this.size()) return absent;
+    const slot = this.#slotAt(index);
+    return this.valueIn(slot, this.old[slot]);
+  }
 
   /** Replaces `count` items with `length` new items, of which those beyond `items` are holes. */
   replace(start: number, count: number, items: readonly unknown[], length: number = items.length): void {
@@ -46,12 +64,14 @@ export class ListDraft extends Draft<number> {
     this.markChanged();
   }
 
+  protected laterChild(slot: number, old: object): Draft {
+    return ((this.#children ??= [])[slot] ??= this.call.draftOf(old, this, slot));
+  }
+
   protected read(key: string): unknown {
     if (key === 'length') return this.#length;
     const index = indexOf(key);
-    if (index === undefined || index >= this.#length) return absent;
-    const slot = this.#slotAt(index);
-    return this.valueIn(slot, this.old[slot]);
+    return index === undefined ? absent : this.item(index);
   }
 
   protected write(key: string, value: unknown): void {
@@ -69,11 +89,12 @@ export class ListDraft extends Draft<number> {
   }
 
   protected inherited(key: string | symbol): unknown {
-    return methods[key];
+    return key === itemsKey ? this : fasterScan(methods[key]);
   }
 
   #slotAt(index: number): number {
-    const { pieces } = this;
+    const pieces = this.#pieces;
+    if (pieces === undefined) return index;
     while (index < this.#start) this.#start -= (pieces[--this.#piece] as Run)[1];
     while (index >= this.#start + (pieces[this.#piece] as Run)[1]) this.#start += (pieces[this.#piece++] as Run)[1];
     return (pieces[this.#piece] as Run)[0] + index - this.#start;

@@ -1,10 +1,18 @@
+import { absent } from '../../list-scans.ts';
 import { keysInOrder } from '../patches/store.ts';
-import { absent, Draft } from './draft.ts';
+import { Draft } from './draft.ts';
 
 /** The draft of an object. It never copies the object, which may have millions of keys. */
 export class ObjectDraft extends Draft<string> {
   /** The keys that were added, or deleted and added again. `written` has them in their order. */
   added: Set<string> | undefined;
+  #children: Map<string, Draft> | undefined;
+
+  protected laterChild(key: string, old: object): Draft {
+    let child = (this.#children ??= new Map<string, Draft>()).get(key);
+    if (child === undefined) this.#children.set(key, (child = this.call.draftOf(old, this, key)));
+    return child;
+  }
 
   protected read(key: string): unknown {
     return this.valueIn(key, this.call.view.get(this.original, key));

@@ -1,7 +1,8 @@
+import { absent } from '../../list-scans.ts';
 import { isPlain, maxDepth, plainProblem } from '../../plain-data.ts';
 import { isContainer, type Key, keysInOrder, type Properties, type View } from '../patches/store.ts';
 import { type Part, type Path, pathText, type Write } from '../patches/writes.ts';
-import { absent, type Call, type Draft, draftBehind } from './draft.ts';
+import { type Call, type Draft, draftBehind } from './draft.ts';
 import { ListDraft } from './list-draft.ts';
 import { matchItems } from './match-items.ts';
 import { ObjectDraft } from './object-draft.ts';
@@ -15,7 +16,7 @@ const maxSingleChanges = 32;
  */
 export function recordWrites<State extends object>(state: State, view: View, mutate: (draft: State) => void): Write[] {
   const draftOf = (original: object, parent: Draft | undefined, step: Key): Draft =>
-    new (Array.isArray(original) ? ListDraft : ObjectDraft)(call, original, parent, step);
+    Array.isArray(original) ? new ListDraft(call, original, parent, step) : new ObjectDraft(call, original, parent, step);
   const call: Call = { view, draftOf, isOver: false };
   const [root, recorder] = [draftOf(state, undefined, ''), new Recorder(view)];
   try {
