@@ -6,6 +6,7 @@ export { applicationKey } from './deploys/application.ts';
 export type { Application, ApplicationContext, FrozenHash, Patches } from './deploys/application.ts';
 export { checkWakeUps } from './check-wake-ups.ts';
 export { reportCertificates } from './member-runtime.ts';
+export type { CallLimit, CallMemory } from './memory/call-limit.ts';
 export { memoryGateOf } from './memory/gate-of.ts';
 export { limitMemory } from './memory/limit-memory.ts';
 export { MemoryBudget } from './memory/memory-budget.ts';

@@ -160,7 +160,10 @@ function plainReads(
       const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
       // Commands that are applied before `look` runs only make the local state newer.
       return tasks.slices.run(
-        () => copyOfAnswer(look(readOnly(found.local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object)))) as never,
+        () =>
+          copyOfAnswer(
+            look(readOnly(found.local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object), found.local)),
+          ) as never,
       );
     },
     watch: (query, options) => watchGroup({ ...target, read, isClosed: () => tasks.isClosed }, query, options),

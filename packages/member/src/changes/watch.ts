@@ -24,6 +24,7 @@ export function watchState<Value>(
   selector: (state: object) => Value,
   options: WatchOptions | undefined,
   source: StateSource,
+  machine?: object,
 ): AsyncIterableIterator<Value> {
   const level = options?.consistency ?? 'linearizable';
   checkReadLevel(level);
@@ -36,7 +37,7 @@ export function watchState<Value>(
         await throttle.ready(stop);
         const state = await next();
         if (state === undefined || stop.aborted) return undefined;
-        const text = throttle.run(() => answerText(selector(readOnly(state))));
+        const text = throttle.run(() => answerText(selector(readOnly(state, machine))));
         if (last !== undefined && text === last.text) continue;
         last = { text };
         return { value: (text === undefined ? undefined : JSON.parse(text)) as Value };

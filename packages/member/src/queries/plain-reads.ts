@@ -1,6 +1,8 @@
 import { decodeText } from '@quorate/interface';
+import type { Patches } from '@quorate/replica/internal';
+import { CallMeter } from '../state/memory/call-meter.ts';
 import { plainProblem } from '../state/plain-data.ts';
-import { readOnly } from '../state/read-only.ts';
+import { meteredView } from '../state/read-only.ts';
 import { encodeQueryAnswer, isQuery } from './query-messages.ts';
 import type { QueryAnswer } from './query-messages.ts';
 import type { Queries } from './query-types.ts';
@@ -10,6 +12,7 @@ interface ReadParts<State> {
   readonly current: () => readonly [state: State, version: number];
   readonly text: () => Uint8Array;
   readonly describe: (error: unknown) => string;
+  readonly patches: Pick<Patches, 'callLimit'>;
 }
 
 /** Says what a read asks for. Any other request gets an empty reply, and serves only as a read barrier. */
@@ -62,15 +65,19 @@ export class PlainReads<State extends object> {
         ],
       };
     }
+    const meter = new CallMeter('read', this.#parts.patches.callLimit);
     try {
       const [state, version] = this.#parts.current();
-      const result = run(readOnly(state), query as never, { version });
+      const result = run(meteredView(state, meter), query as never, { version });
       // The caller is told of the promise below. Unhandled, its rejection would end the member's process.
       if (result instanceof Promise) result.catch(() => undefined);
       const problem = plainProblem(result, 'answer', 'result');
+      // The query may have caught the meter's error, which the meter then throws again.
+      meter.add(0);
       if (problem === undefined) return { result };
       return { error: ['E_STATE_MACHINE', `${name} must return a JSON value synchronously, but its ${problem}.`] };
     } catch (error) {
+      if (meter.problem !== undefined) return { error: ['E_TOO_LARGE', meter.problem] };
       return { error: ['E_STATE_MACHINE', `${name} threw ${this.#parts.describe(error)}`] };
     }
   }

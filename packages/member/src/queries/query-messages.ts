@@ -6,7 +6,7 @@ import { plainProblem } from '../state/plain-data.ts';
 /** The result of a query, or why there is none. */
 export interface QueryAnswer {
   readonly result?: unknown;
-  readonly error?: readonly [code: 'E_STATE_MACHINE' | 'E_VERSION', text: string];
+  readonly error?: readonly [code: 'E_STATE_MACHINE' | 'E_TOO_LARGE' | 'E_VERSION', text: string];
 }
 
 /** It tells an answer from whatever an older release or another state machine makes of the request. */

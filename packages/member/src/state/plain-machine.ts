@@ -61,7 +61,12 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   const run = running(definition, { rules, checks, early });
 
   const text = (): Uint8Array => encodeText(stateJson(state));
-  const reads = new PlainReads<State>(definition.queries, { current: () => [state, stateVersion], text, describe: textOf });
+  const reads = new PlainReads<State>(definition.queries, {
+    current: () => [state, stateVersion],
+    text,
+    describe: textOf,
+    patches,
+  });
 
   const upgrade = (version: number): void => {
     if (stateVersion >= version) return;

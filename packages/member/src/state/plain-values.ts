@@ -2,9 +2,13 @@ import { argumentError, describeValue } from '@quorate/interface';
 import { type PlainKind, plainProblem } from './plain-data.ts';
 
 export function jsonOf(value: unknown, kind: PlainKind): string {
+  checkPlain(value, kind);
+  return JSON.stringify(value);
+}
+
+export function checkPlain(value: unknown, kind: PlainKind): void {
   const problem = plainProblem(value, kind);
   if (problem !== undefined) throw argumentError(`${problem}. ${advice(kind)}`);
-  return JSON.stringify(value);
 }
 
 export function advice(kind: PlainKind): string {

@@ -1,18 +1,32 @@
 import { argumentError } from '@quorate/interface';
+import { type Application, applicationKey } from '@quorate/replica/internal';
 import { absent, fasterScan, type Items, itemsKey } from './list-scans.ts';
+import { CallMeter } from './memory/call-meter.ts';
+
+/** The heap of a proxy, and of its entry in a map that is growing. */
+const viewBytes = 112;
+const keyBytes = 64;
 
 /**
  * Returns a read-only view of the state. A change outside `apply` would happen on one member only, and make it diverge from the
- * others.
+ * others. The view throws `E_TOO_LARGE` before it would exhaust the heap of the member that runs `machine`.
  */
-export function readOnly<T extends object>(state: T): T {
+export function readOnly<T extends object>(state: T, machine?: object): T {
+  const application = (machine as { readonly [applicationKey]?: Application } | undefined)?.[applicationKey];
+  return meteredView(state, new CallMeter('read', application?.patches.callLimit));
+}
+
+/** Like {@link readOnly}, for a caller that needs to know whether the meter has ended the read. */
+export function meteredView<T extends object>(state: T, meter: CallMeter): T {
   // Each object has exactly one view, so that `===` and `indexOf` work on views.
   const views = new Map<object, object>();
+  let listHandler: ProxyHandler<object> | undefined;
   const viewOf = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
     let view = views.get(value);
     if (view === undefined) {
-      view = new Proxy(open(value), handler);
+      meter.add(viewBytes);
+      view = new Proxy(open(value), Array.isArray(value) ? (listHandler ??= { ...handler, ownKeys }) : handler);
       views.set(value, view);
     }
     return view;
@@ -20,6 +34,11 @@ export function readOnly<T extends object>(state: T): T {
   // The copy of a frozen list has no view, so it is scanned through its proxy.
   const itemsOf = (list: object): Items | undefined =>
     Array.isArray(list) && views.has(list) ? new ViewItems(list, viewOf) : undefined;
+  // The keys of a list take several times the memory of the list.
+  const ownKeys = (list: object): (string | symbol)[] => {
+    meter.borrow(keyBytes * (list as unknown[]).length);
+    return Reflect.ownKeys(list);
+  };
   const handler: ProxyHandler<object> = {
     get(target, key) {
       const value = (target as Record<string | symbol, unknown>)[key];

@@ -95,11 +95,11 @@ export function stateMemberOf(
       await member.read(nothing, options?.onServed ? { ...options, onServed: (report) => reports.push(report) } : options);
       return slices.run(() => {
         for (const { method } of reports) options?.onServed?.({ method, index: member.status().applied });
-        return copyOfAnswer(look(readOnly(machine.state()))) as never;
+        return copyOfAnswer(look(readOnly(machine.state(), machine))) as never;
       });
     },
     watch: (selector, options) => {
-      if (typeof selector === 'function') return watchState(selector, options, source) as never;
+      if (typeof selector === 'function') return watchState(selector, options, source, machine) as never;
       const request = encodeQuery(selector, 'selector');
       return watchState(() => decodeResult(machine.query(request)), options, source) as never;
     },

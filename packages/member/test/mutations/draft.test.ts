@@ -53,6 +53,7 @@ it.each<Mutation>([
   (s) => s.list.shift() && s.list.push({ n: 0 }),
   (s) => s.list.unshift(...s.list.splice(1500, 1)),
   (s) => (s.list.length = 0),
+  (s) => s.list.copyWithin(1000, 1001, 1100),
   (s) => (s.list = s.list.filter(({ n }) => n % 1000 !== 7)),
   (s) => (s.list = s.list.map((item) => ({ ...item, n: item.n === 9 ? 0 : item.n }))),
   (s) => (s.list = [{ n: 1 }, ...s.list.slice(0, -1)]),
@@ -74,6 +75,22 @@ it.each<Mutation>([
   expect(JSON.stringify(state)).toBe(JSON.stringify(expected));
 });
 
+it('a change of a range of a list equals that of a plain list, whatever happens around it', () => {
+  for (let seed = 1; seed <= 200; seed++) {
+    const change = (list: unknown[]): void => {
+      const below = randomSource(seed);
+      const from = below(3) * 10;
+      for (let i = from; i < from + 40; i++) list[i] = [list[i + 1], { i }, i, list[0]][below(4)];
+      for (let count = below(3); count > 0; count--) list.splice(below(7) * 10, below(3), ...[seed, list[5]].slice(below(3)));
+      Object.assign(Object(list.at(-below(3))), below(2) === 0 && { seed });
+    };
+    const [state, expected] = [0, 1].map(() => Array.from({ length: 61 }, (_, n) => ({ n }))) as [object[], object[]];
+    change(expected);
+    applyWrites(withCopies(recordWrites(state, directStore, change), state, directStore), state, directStore);
+    expect(JSON.stringify(state), `seed ${seed}`).toBe(JSON.stringify(expected));
+  }
+});
+
 describe('a draft', () => {
   it.each<[string, Mutation]>([
     ['state.other.at[0] is a Date', (s) => (s.other = { at: [new Date()] })],
@@ -93,8 +110,12 @@ describe('a draft', () => {
 
   it('prints like the state, and ends with its call', () => {
     let kept = [0];
-    recordWrites({ list: [1] }, directStore, ({ list }) => expect(inspect((kept = list))).toBe('[ 1 ]'));
-    for (const use of [() => kept[0], () => (kept[0] = 1), () => Reflect.ownKeys(kept)])
+    let iterator = kept.values();
+    recordWrites({ list: [1] }, directStore, ({ list }) => {
+      [kept, iterator] = [list, list.values()];
+      expect(inspect(list)).toBe('[ 1 ]');
+    });
+    for (const use of [() => kept[0], () => (kept[0] = 1), () => Reflect.ownKeys(kept), () => iterator.next()])
       expect(use).toThrow('after its mutation');
   });
 });

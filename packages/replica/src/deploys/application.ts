@@ -1,3 +1,5 @@
+import type { CallLimit } from '../memory/call-limit.ts';
+
 /** The key under which a state machine has its {@link Application}. */
 export const applicationKey: unique symbol = Symbol.for('quorate.application');
 
@@ -29,6 +31,10 @@ export interface Patches {
   /** True while `prepare` returns patches, each on top of those that were proposed. Any other change of the state ends such a chain. */
   readonly isOpen: boolean;
   readonly pendingBytes: number;
+  /** The heap that the chain holds for its pending patches. */
+  readonly heldBytes: number;
+  /** Limits the memory of each mutation and read. It is set before the replica starts, if the platform knows its memory. */
+  callLimit: CallLimit | undefined;
   /** Begins a chain under a name that no other chain has. */
   open(name: string, maxPatchBytes: number): void;
   close(): void;

@@ -41,11 +41,13 @@ export class MemoryBudget {
   readonly limit: MemoryUse;
   /** What the commands in flight from here are expected to add to the states. */
   pendingGrowthBytes = 0;
+  /** The heap that the leaders here hold for their patches in flight. */
+  heldBytes = 0;
   /** The lowest limit of this process and of the peers that its replicas have met. Measurements must be exact near it. */
   lowestLimit: MemoryUse;
   /** Called whenever a state has changed, so it must be cheap. */
   onChange: () => void = () => {};
-  private readonly source: MemorySource;
+  readonly source: MemorySource;
   private readonly clock: Pick<Host, 'monotonicMs'>;
   private readonly changed = new Set<StateMeter>();
   private readonly unknown = new Set<StateMeter>();

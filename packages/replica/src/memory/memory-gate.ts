@@ -1,6 +1,8 @@
 import type { ConsensusError, MemberId, MemoryUse, Stamp } from '@quorate/interface';
+import { applicationOf, type Patches } from '../deploys/application.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
+import { allowanceProblem, type CallMemory, processProblem } from './call-limit.ts';
 import { DeleteReserve } from './delete-reserve.ts';
 import type { InstallLimit } from './install-guard.ts';
 import type { MemoryBudget } from './memory-budget.ts';
@@ -12,6 +14,8 @@ import { StateMeter } from './state-meter.ts';
 export const commandOverheadBytes = 64;
 /** Commands in flight may take the state beyond its limit by this fraction. */
 const overshoot = 1 / 8;
+/** The patches of a chain that holds no more than this count only by their bytes. */
+const smallChainBytes = 65_536;
 
 /**
  * Keeps a replica's state within the memory of every member. The leader decides before it proposes a command, so no local figure
@@ -28,7 +32,9 @@ export class MemoryGate<M = unknown> {
   private otherNodes: (() => readonly MemoryLevel[]) | undefined;
   /** A peer's limit still holds while it is down, because it must be able to come back. */
   private peerLimits: Map<MemberId, MemoryUse> | undefined;
+  private patches: Patches | undefined;
   private pendingBytes = 0;
+  private heldBytes = 0;
   private pendingGrowthBytes = 0;
   /** How much all commands in flight may add, as of the start of the current batch. */
   private roomBytes = Infinity;
@@ -46,6 +52,8 @@ export class MemoryGate<M = unknown> {
   limitBy(budget: MemoryBudget, otherNodes?: () => readonly MemoryLevel[]): void {
     this.budget = budget;
     this.otherNodes = otherNodes;
+    this.patches = applicationOf(this.member.options.stateMachine)?.patches;
+    if (this.patches !== undefined) this.patches.callLimit = (call, nextBytes) => this.callProblem(budget, call, nextBytes);
     this.replaced(0);
   }
 
@@ -143,9 +151,24 @@ export class MemoryGate<M = unknown> {
   private addPending(bytes: number): void {
     if (this.budget === undefined) return;
     this.pendingBytes += bytes;
-    const growthBytes = Math.ceil(this.pendingBytes * this.meter.window.growth);
+    // The patches of a chain that has ended take their memory again when they are applied.
+    const chainBytes = this.patches?.isOpen === true ? Math.max(this.patches.heldBytes - smallChainBytes, 0) : this.heldBytes;
+    const heldBytes = this.pendingBytes === 0 ? 0 : chainBytes;
+    this.budget.heldBytes += heldBytes - this.heldBytes;
+    this.heldBytes = heldBytes;
+    // A short patch can hold large copies, which count double once they are part of the state.
+    const growthBytes = Math.max(Math.ceil(this.pendingBytes * this.meter.window.growth), 2 * heldBytes);
     this.budget.pendingGrowthBytes += growthBytes - this.pendingGrowthBytes;
     this.pendingGrowthBytes = growthBytes;
+  }
+
+  /** The smallest member sets the allowance, because it must apply the copies that a patch asks for. */
+  private callProblem(budget: MemoryBudget, call: CallMemory, nextBytes: number): string | undefined {
+    const levels = this.otherNodes?.() ?? this.otherMembers(budget, noMemory);
+    const limit = levels.reduce((lowest, level) => lowerUse(lowest, level.limit), budget.limit);
+    return (
+      allowanceProblem(call, limit, budget.heldBytes) ?? processProblem(call, nextBytes, budget.source, this.member.options.name)
+    );
   }
 
   private fitsReserve(command: Uint8Array, { use, limit }: MemoryLevel): boolean {

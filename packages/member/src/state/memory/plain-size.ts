@@ -19,6 +19,11 @@ export function plainSize(value: unknown, depth = 0): number {
   return bytes;
 }
 
+/** Returns what a value needs besides its properties or items. It does not look into a text, because V8 would join its pieces for that. */
+export function ownSize(value: unknown): number {
+  return typeof value === 'string' ? textBytes + value.length : typeof value === 'object' && value !== null ? objectBytes : 0;
+}
+
 /** Returns what a property or an item needs besides its value. */
 export function slotSize(owner: object, key: string): number {
   return Array.isArray(owner) ? itemBytes : propertyBytes + key.length;

@@ -1,5 +1,7 @@
 import { invariant } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import type { CallLimit } from '@quorate/replica/internal';
+import { CallMeter } from '../memory/call-meter.ts';
 import { Overlay } from './patches/overlay.ts';
 import { encodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
@@ -10,6 +12,13 @@ interface Prepared {
   readonly id: string;
   readonly writes: readonly Write[];
   readonly bytes: number;
+  readonly heldBytes: number;
+}
+
+interface Settings {
+  readonly name: string;
+  readonly maxBytes: number;
+  readonly callLimit: CallLimit | undefined;
 }
 
 interface Pending {
@@ -23,10 +32,11 @@ interface Pending {
 /** The patches that a leader has proposed one after another, and has not applied yet. */
 export class Chain {
   pendingBytes = 0;
+  heldBytes = 0;
   readonly #definition: Mutations;
   readonly #stateOf: () => object;
   #known: object | undefined;
-  readonly #settings: { readonly name: string; readonly maxBytes: number };
+  readonly #settings: Settings;
   readonly #overlay = new Overlay();
   #oldest: Pending | undefined;
   #newest: Pending | undefined;
@@ -34,7 +44,7 @@ export class Chain {
   #last: string | undefined;
   #count = 0;
 
-  constructor(definition: Mutations, stateOf: () => object, settings: { readonly name: string; readonly maxBytes: number }) {
+  constructor(definition: Mutations, stateOf: () => object, settings: Settings) {
     this.#definition = definition;
     this.#stateOf = stateOf;
     this.#settings = settings;
@@ -47,16 +57,17 @@ export class Chain {
 
   /** Returns the patch of a command. It leaves no trace unless `proposed` is called next. `head` is the base of the first patch. */
   prepare(command: unknown, stamp: Stamp, head: string): Uint8Array {
-    const { name, maxBytes } = this.#settings;
+    const { name, maxBytes, callLimit } = this.#settings;
     const [base, id] = [this.#last ?? head, `${name}.${++this.#count}`];
-    let outcome = runMutation(this.#definition, { state: this.#state, view: this.#overlay }, command, stamp);
+    const meter = new CallMeter('mutation', callLimit);
+    let outcome = runMutation(this.#definition, { state: this.#state, view: this.#overlay, meter }, command, stamp);
     let patch = encodePatch(base, id, outcome);
     if (patch.length > maxBytes) {
       const what = `the changes, events and reply of this mutation have ${patch.length} bytes, but the limit is ${maxBytes}`;
       outcome = refused(`${what}. Nothing was changed. Split the mutation.`, { code: 'E_TOO_LARGE' });
       patch = encodePatch(base, id, outcome);
     }
-    this.#prepared = { id, writes: outcome.resolved, bytes: patch.length };
+    this.#prepared = { id, writes: outcome.resolved, bytes: patch.length, heldBytes: outcome.heldBytes };
     return patch;
   }
 
@@ -69,7 +80,7 @@ export class Chain {
 
   proposed(onApplied: (() => void) | undefined): void {
     invariant(this.#prepared !== undefined, 'a patch is proposed once, after it was prepared');
-    const { id, writes, bytes } = this.#prepared;
+    const { id, writes, bytes, heldBytes } = this.#prepared;
     applyWrites(writes, this.#state, this.#overlay);
     const release = this.#overlay.endPatch();
     const applied = (): void => {
@@ -78,6 +89,7 @@ export class Chain {
       // A dead item in the old generation would otherwise keep all later ones alive.
       pending.next = undefined;
       this.pendingBytes -= bytes;
+      this.heldBytes -= heldBytes;
       release();
       onApplied?.();
     };
@@ -86,6 +98,7 @@ export class Chain {
     else this.#newest.next = pending;
     this.#newest = pending;
     this.pendingBytes += bytes;
+    this.heldBytes += heldBytes;
     this.#prepared = undefined;
     this.#last = id;
   }

@@ -1,6 +1,6 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp } from '@quorate/interface';
-import type { FrozenHash, Patches } from '@quorate/replica/internal';
+import type { CallLimit, FrozenHash, Patches } from '@quorate/replica/internal';
 import { traitsOf } from '../deploys/object-traits.ts';
 import { writeNote } from '../deploys/snapshot-note.ts';
 import { currentRules } from '../deploys/state-rules.ts';
@@ -35,6 +35,7 @@ export class PatchedState implements Patches {
   history: Patches['history'] = 'empty';
   hasRunCommands = false;
   restoresOneText = false;
+  callLimit: CallLimit | undefined;
   readonly areMade: boolean;
   readonly #definition: Mutations;
   readonly #owner: StateOwner;
@@ -61,13 +62,17 @@ export class PatchedState implements Patches {
     return this.#chain?.pendingBytes ?? 0;
   }
 
+  get heldBytes(): number {
+    return this.#chain?.heldBytes ?? 0;
+  }
+
   /** The `plainSize` of the state, if it is known without a walk. */
   get bytes(): number | undefined {
     return this.history === 'patches' ? this.#size.bytes : undefined;
   }
 
   open(name: string, maxBytes: number): void {
-    this.#chain = new Chain(this.#definition, () => this.#stateForChain(), { name, maxBytes });
+    this.#chain = new Chain(this.#definition, () => this.#stateForChain(), { name, maxBytes, callLimit: this.callLimit });
   }
 
   close(): void {

@@ -1,8 +1,11 @@
 import { argumentError } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
-import { isPromise, jsonOf, textOf } from '../plain-values.ts';
+import type { CallMeter } from '../memory/call-meter.ts';
+import { plainSize } from '../memory/plain-size.ts';
+import { checkPlain, isPromise, textOf } from '../plain-values.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { recordWrites } from './draft/record-writes.ts';
+import { encodingSize } from './draft/value-sizes.ts';
 import type { Effects } from './patches/patch-format.ts';
 import type { View } from './patches/store.ts';
 import { withCopies } from './patches/writes.ts';
@@ -13,6 +16,8 @@ export type Mutations = Pick<StateDefinition<object, unknown, unknown>, 'name' |
 /** The effects of a mutation, and its writes in the form in which the leader applies them. */
 export interface Outcome extends Effects {
   readonly resolved: Effects['writes'];
+  /** The heap that those writes hold until they are applied. */
+  readonly heldBytes: number;
 }
 
 const maxTextLength = 2000;
@@ -22,33 +27,43 @@ const cloneAdvice = ' The state in a mutation is a proxy: copy a part of it with
  * Runs a mutation on a draft. An exception becomes an answer without writes, which goes through the log like any other: the state on which it
  * rests may never commit.
  */
-export function runMutation(definition: Mutations, on: { state: object; view: View }, command: unknown, stamp: Stamp): Outcome {
+export function runMutation(
+  definition: Mutations,
+  on: { state: object; view: View; meter: CallMeter },
+  command: unknown,
+  stamp: Stamp,
+): Outcome {
+  const { state, view, meter } = on;
   const events: string[] = [];
   let answer = '{}';
   let thrown: Refusal['thrown'];
   let isOver = false;
   const emit = (event: object): void => {
     if (isOver) throw argumentError('emit() was called after the mutation had returned. Call it within the mutation.');
-    events.push(jsonOf(event, 'event'));
+    events.push(meteredJson(event, 'event', meter));
+  };
+  const mutate = (draft: object): void => {
+    try {
+      const reply = definition.apply(draft, command, stamp, { emit });
+      if (isPromise(reply)) {
+        // The caller is told below. Unhandled, a rejection would end the process.
+        (reply as PromiseLike<unknown>).then(undefined, () => undefined);
+        throw new TypeError('a mutation must be synchronous, but returned a promise');
+      }
+      if (reply !== undefined) answer = `{"reply":${meteredJson(reply, 'answer', meter)}}`;
+    } catch (error) {
+      // The error may hold parts of the draft, which end with this function.
+      thrown = fieldsOf(error);
+      throw error instanceof Error ? error : JSON.stringify(thrown);
+    }
   };
   try {
-    const writes = recordWrites(on.state, on.view, (draft) => {
-      try {
-        const reply = definition.apply(draft, command, stamp, { emit });
-        if (isPromise(reply)) {
-          // The caller is told below. Unhandled, a rejection would end the process.
-          (reply as PromiseLike<unknown>).then(undefined, () => undefined);
-          throw new TypeError('a mutation must be synchronous, but returned a promise');
-        }
-        if (reply !== undefined) answer = `{"reply":${jsonOf(reply, 'answer')}}`;
-      } catch (error) {
-        // The error may hold parts of the draft, which end with this function.
-        thrown = fieldsOf(error);
-        throw error instanceof Error ? error : JSON.stringify(thrown);
-      }
-    });
-    return { writes, resolved: withCopies(writes, on.state, on.view), events, answer };
+    const writes = recordWrites(state, view, mutate, meter);
+    meter.add(encodingSize(writes));
+    const resolved = withCopies(writes, state, view, (copy) => countCopy(plainSize(copy), meter));
+    return { writes, resolved, heldBytes: meter.keptBytes, events, answer };
   } catch (error) {
+    if (meter.problem !== undefined) return refused(`${meter.problem} Nothing was changed.`, { code: 'E_TOO_LARGE' });
     thrown ??= fieldsOf(error);
     const why = textOf(error).slice(0, maxTextLength) + (thrown['name'] === 'DataCloneError' ? cloneAdvice : '');
     return refused(`a mutation of ${definition.name} failed, and changed nothing: ${why}`, { code: 'E_STATE_MACHINE', thrown });
@@ -57,6 +72,18 @@ export function runMutation(definition: Mutations, on: { state: object; view: Vi
   }
 }
 
+function meteredJson(value: unknown, kind: 'answer' | 'event', meter: CallMeter): string {
+  checkPlain(value, kind);
+  meter.add(encodingSize(value));
+  return JSON.stringify(value);
+}
+
+/** A copy is a few bytes in the patch, so no limit on patches sees it. It counts double, as it will in the state. */
+function countCopy(bytes: number, meter: CallMeter): void {
+  meter.keep(bytes);
+  meter.add(bytes);
+}
+
 export function refused(error: string, refusal: Refusal): Outcome {
-  return { writes: [], resolved: [], events: [], answer: JSON.stringify({ error, refusal }) };
+  return { writes: [], resolved: [], heldBytes: 0, events: [], answer: JSON.stringify({ error, refusal }) };
 }

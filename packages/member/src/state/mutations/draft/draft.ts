@@ -1,13 +1,19 @@
 import { absent } from '../../list-scans.ts';
+import type { CallMeter } from '../../memory/call-meter.ts';
 import { isContainer, type Key, type View } from '../patches/store.ts';
 
 /** What the drafts of one call of a mutation share. */
 export interface Call {
   readonly view: View;
+  readonly meter: CallMeter;
+  /** Estimates the heap of a value that the mutation stores. */
+  readonly sizeOf: (value: unknown) => number;
   readonly draftOf: (original: object, parent: Draft, step: Key) => Draft;
   isOver: boolean;
 }
 
+/** The heap of a draft with its proxy, of its collections once it has changed, of a stored slot, and of a listed key. */
+export const draftBytes = { read: 192, changed: 256, slot: 96, key: 64 } as const;
 const draftKey = Symbol('draft');
 
 const inspection = {
@@ -43,6 +49,7 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
   #firstChild: Draft | undefined;
 
   constructor(call: Call, original: object, parent: Draft | undefined, step: Key) {
+    call.meter.add(draftBytes.read);
     this.call = call;
     this.original = original;
     this.#parent = parent;
@@ -112,20 +119,32 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
 
   /** Returns what the mutation sees in a slot, whose value before the mutation was `old`. */
   protected valueIn(slot: Slot, old: unknown): unknown {
-    if (this.written?.has(slot) === true) return this.written.get(slot);
+    if (this.written?.has(slot) === true) {
+      const value = this.written.get(slot);
+      // A new object is no draft, so it can grow unseen.
+      if (isContainer(value)) this.call.meter.suspect();
+      return value;
+    }
     if (!isContainer(old)) return old === undefined ? absent : old;
     this.#firstChild ??= this.call.draftOf(old, this, slot);
     return (this.#firstChild.step === slot ? this.#firstChild : this.laterChild(slot, old)).proxy;
   }
 
   protected store(slot: Slot, value: unknown): void {
-    (this.written ??= new Map()).set(slot, value);
+    const { meter, sizeOf } = this.call;
+    const written = (this.written ??= new Map<Slot, unknown>());
+    const before = written.get(slot);
+    if (before === undefined && !written.has(slot)) meter.add(draftBytes.slot + sizeOf(slot) + sizeOf(value));
+    else if (before !== value) meter.add(sizeOf(value) - sizeOf(before));
+    written.set(slot, value);
     this.markChanged();
   }
 
   protected markChanged(): Draft<Slot>[] {
-    if (this.changed === undefined) this.#parent?.markChanged().push(this);
-    return (this.changed ??= []);
+    if (this.changed !== undefined) return this.changed;
+    this.call.meter.add(draftBytes.changed);
+    this.#parent?.markChanged().push(this);
+    return (this.changed = []);
   }
 
   protected check(): void {

@@ -1,6 +1,6 @@
 import { absent, fasterScan, type Items, itemsKey } from '../../list-scans.ts';
 import type { Run } from '../patches/writes.ts';
-import { Draft, draftBehind } from './draft.ts';
+import { Draft, draftBehind, draftBytes } from './draft.ts';
 
 /** The built-in versions of these methods would write every later item. */
 const methods: Readonly<Record<string | symbol, unknown>> = {
@@ -85,6 +85,7 @@ export class ListDraft extends Draft<number> implements Items {
   }
 
   protected listKeys(): readonly string[] {
+    this.call.meter.borrow(draftBytes.key * this.#length);
     return [...Array.from({ length: this.#length }, (_, i) => String(i)).filter((key) => this.read(key) !== absent), 'length'];
   }
 

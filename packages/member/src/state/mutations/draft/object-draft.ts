@@ -1,6 +1,6 @@
 import { absent } from '../../list-scans.ts';
 import { keysInOrder } from '../patches/store.ts';
-import { Draft } from './draft.ts';
+import { Draft, draftBytes } from './draft.ts';
 
 /** The draft of an object. It never copies the object, which may have millions of keys. */
 export class ObjectDraft extends Draft<string> {
@@ -20,18 +20,19 @@ export class ObjectDraft extends Draft<string> {
 
   protected write(key: string, value: unknown): void {
     const { written } = this;
-    const isAdded =
-      written?.has(key) === true ? written.get(key) === absent : this.call.view.get(this.original, key) === undefined;
-    if (isAdded) {
-      (this.added ??= new Set()).add(key);
-      written?.delete(key);
-    }
+    const wasDeleted = written?.get(key) === absent;
+    const isAdded = written?.has(key) === true ? wasDeleted : this.call.view.get(this.original, key) === undefined;
     this.store(key, value);
+    if (!isAdded) return;
+    (this.added ??= new Set()).add(key);
+    // A key that was deleted before goes to the end.
+    if (wasDeleted && written.delete(key)) written.set(key, value);
   }
 
   protected listKeys(): readonly string[] {
     const { written, added } = this;
     const keys = this.call.view.keys(this.original);
+    this.call.meter.borrow(draftBytes.key * keys.length);
     if (written === undefined) return keys;
     return keysInOrder(
       keys.filter((key) => written.get(key) !== absent && added?.has(key) !== true),

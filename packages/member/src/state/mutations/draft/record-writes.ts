@@ -1,4 +1,6 @@
 import { absent } from '../../list-scans.ts';
+import { CallMeter } from '../../memory/call-meter.ts';
+import { ownSize, slotSize } from '../../memory/plain-size.ts';
 import { isPlain, maxDepth, plainProblem } from '../../plain-data.ts';
 import { isContainer, type Key, keysInOrder, type Properties, type View } from '../patches/store.ts';
 import { type Part, type Path, pathText, type Write } from '../patches/writes.ts';
@@ -6,21 +8,31 @@ import { type Call, type Draft, draftBehind } from './draft.ts';
 import { ListDraft } from './list-draft.ts';
 import { matchItems } from './match-items.ts';
 import { ObjectDraft } from './object-draft.ts';
+import { storedSize } from './value-sizes.ts';
 
 /** A list with more changes is compared as a whole, which also finds the items that a sort has only moved. */
 const maxSingleChanges = 32;
+/** The heap of a write and of a removed key, each with its entry in the overlay, and of an item while its list is compared. */
+const patchBytes = { write: 512, removedKey: 176, comparedItem: 32 } as const;
 
 /**
  * Calls `mutate` with a draft of a state, and returns the writes that make the state equal to that draft. The state does not change.
- * Throws what `mutate` throws, or if the draft has a value that is not JSON.
+ * Throws what `mutate` throws, if the draft has a value that is not JSON, or if `meter` ends the call.
  */
-export function recordWrites<State extends object>(state: State, view: View, mutate: (draft: State) => void): Write[] {
+export function recordWrites<State extends object>(
+  state: State,
+  view: View,
+  mutate: (draft: State) => void,
+  meter: CallMeter = new CallMeter('mutation'),
+): Write[] {
   const draftOf = (original: object, parent: Draft | undefined, step: Key): Draft =>
     Array.isArray(original) ? new ListDraft(call, original, parent, step) : new ObjectDraft(call, original, parent, step);
-  const call: Call = { view, draftOf, isOver: false };
-  const [root, recorder] = [draftOf(state, undefined, ''), new Recorder(view)];
+  const call: Call = { view, meter, sizeOf: storedSize, draftOf, isOver: false };
+  const [root, recorder] = [draftOf(state, undefined, ''), new Recorder(view, meter)];
   try {
     mutate(root.proxy as State);
+    // The mutation may have caught the meter's error, which the meter then throws again.
+    meter.add(0);
     recorder.edit(root, []);
     return recorder.writes;
   } finally {
@@ -32,8 +44,10 @@ export function recordWrites<State extends object>(state: State, view: View, mut
 class Recorder {
   readonly writes: Write[] = [];
   readonly #view: View;
+  readonly #meter: CallMeter;
 
-  constructor(view: View) {
+  constructor(view: View, meter: CallMeter) {
+    this.#meter = meter;
     this.#view = view;
   }
 
@@ -51,18 +65,23 @@ class Recorder {
       const old = this.#view.get(original, key);
       const isGone = value === absent || value === undefined;
       const isDeleted = isGone || added?.has(key) === true;
-      if (isDeleted && old !== undefined) this.writes.push(['s', [...path, key]]);
+      if (isDeleted && old !== undefined) this.#record(['s', [...path, key]]);
       if (!isGone) this.#replace(isDeleted ? undefined : old, value, [...path, key]);
     }
+  }
+
+  #record(write: Write): void {
+    this.#meter.keep(patchBytes.write + write[1].length * slotSize(write, ''));
+    this.writes.push(write);
   }
 
   #editList(draft: ListDraft, path: Path): void {
     const { old, pieces, written, changed = [] } = draft;
     const slots = new Set([...(written?.keys() ?? []), ...changed.map(({ step }) => step)].filter((slot) => slot < old.length));
     const items = draft.proxy as unknown[];
-    if (slots.size > maxSingleChanges) return this.#compareList(old, items, path);
+    if (slots.size > maxSingleChanges) return this.#compareList(old, items, path, untouchedEnds(draft, slots));
     const parts: Part[] = [];
-    if (pieces.length !== 1 || pieces[0]?.[0] !== 0 || pieces[0][1] !== old.length) this.writes.push(['a', path, parts]);
+    if (pieces.length !== 1 || pieces[0]?.[0] !== 0 || pieces[0][1] !== old.length) this.#record(['a', path, parts]);
     let start = 0;
     for (const [from, count] of pieces) {
       if (from < old.length) parts.push([from, count]);
@@ -78,7 +97,7 @@ class Recorder {
     if (old === value && old !== undefined) return;
     const draft = draftBehind(value);
     if (draft !== undefined) {
-      if (draft.original !== old) this.writes.push(['c', path, draft.origin]);
+      if (draft.original !== old) this.#record(['c', path, draft.origin]);
       return this.edit(draft, path);
     }
     // A new object in the place of another is often a copy with few changes, as after a spread or `filter`.
@@ -88,7 +107,7 @@ class Recorder {
       if (Object.keys(value).some((key) => this.#view.get(old, key) !== undefined)) return this.#compareObject(old, value, path);
     }
     const write: Write = ['s', path, null];
-    this.writes.push(write);
+    this.#record(write);
     write[2] = this.#literal(value, path);
   }
 
@@ -105,21 +124,29 @@ class Recorder {
     const keys = keysInOrder(this.#view.keys(old), added);
     if (keys.length === wanted.length && keys.every((key, i) => key === wanted[i])) return;
     const runs: Part[] = [];
-    for (const index of matchItems(keys, wanted)) addIndex(runs, index);
-    this.writes.push(['a', path, runs]);
+    this.#meter.keep(patchBytes.removedKey * (keys.length - wanted.length));
+    for (const index of matchItems(keys, wanted, this.#meter)) addRun(runs, index, 1);
+    this.#record(['a', path, runs]);
   }
 
-  #compareList(old: readonly unknown[], list: readonly unknown[], path: Path): void {
-    const items: unknown[] = [];
+  /** The first `head` and the last `tail` items are known to be unchanged. They get no drafts, so a range costs no more than its items. */
+  #compareList(whole: readonly unknown[], list: readonly unknown[], path: Path, [head, tail] = [0, 0]): void {
+    const [old, items]: [unknown[], unknown[]] = [whole.slice(head, whole.length - tail), []];
+    this.#meter.borrow(patchBytes.comparedItem * old.length);
     // A list with holes may be billions of items long, so the first hole ends the loop.
-    for (const item of list) items.push(item === undefined ? check(item, [...path, items.length]) : item);
-    const [indexes, parts]: [number[], Part[]] = [matchItems(old, items), []];
-    if (indexes.length !== old.length || indexes.some((index, i) => index !== i)) this.writes.push(['a', path, parts]);
+    for (let i = head, end = list.length - tail; i < end; i++) {
+      const item = list[i];
+      items.push(item === undefined ? check(item, [...path, i]) : item);
+    }
+    const [indexes, parts]: [number[], Part[]] = [matchItems(old, items, this.#meter), []];
+    if (indexes.length !== old.length || indexes.some((index, i) => index !== i)) this.#record(['a', path, parts]);
+    addRun(parts, 0, head);
     indexes.forEach((index, i) => {
-      if (index < 0) return addItem(parts, this.#literal(items[i], [...path, i]));
-      addIndex(parts, index);
-      return this.#replace(old[index], items[i], [...path, i]);
+      if (index < 0) return addItem(parts, this.#literal(items[i], [...path, head + i]));
+      addRun(parts, head + index, 1);
+      return this.#replace(old[index], items[i], [...path, head + i]);
     });
+    addRun(parts, whole.length - tail, tail);
   }
 
   /** Returns a copy of a new value. A draft in it gets a placeholder, which a later write replaces. */
@@ -129,11 +156,13 @@ class Recorder {
       return null;
     }
     check(value, path);
+    this.#meter.keep(ownSize(value));
     // JSON has no negative zero.
     if (!isContainer(value)) return value === 0 ? 0 : value;
     const copy = (Array.isArray(value) ? [] : {}) as Properties;
     for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) {
       const item = (value as Properties)[key];
+      this.#meter.keep(slotSize(value, key as string) + (typeof item === 'string' ? ownSize(item) : 0));
       if (typeof item === 'string') copy[key] = item;
       else if (item !== undefined || typeof key === 'number') copy[key] = this.#literal(item, [...path, key]);
     }
@@ -141,10 +170,19 @@ class Recorder {
   }
 }
 
-function addIndex(parts: Part[], index: number): void {
+/** Returns how many items at the start and at the end of a list are in their places, and in none of the `touched` slots. */
+function untouchedEnds({ old, pieces }: ListDraft, touched: ReadonlySet<number>): [head: number, tail: number] {
+  const [first, last] = [pieces[0], pieces.at(-1)];
+  let head = first?.[0] === 0 ? first[1] : 0;
+  let tail = last !== undefined && last[0] + last[1] === old.length ? last[1] : 0;
+  for (const slot of touched) [head, tail] = [Math.min(head, slot), Math.min(tail, old.length - 1 - slot)];
+  return [head, tail];
+}
+
+function addRun(parts: Part[], from: number, count: number): void {
   const last = parts.at(-1);
-  if (last?.length === 2 && last[0] + last[1] === index) last[1] += 1;
-  else parts.push([index, 1]);
+  if (last?.length === 2 && last[0] + last[1] === from) last[1] += count;
+  else if (count > 0) parts.push([from, count]);
 }
 
 function addItem(parts: Part[], item: unknown): void {

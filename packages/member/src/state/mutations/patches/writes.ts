@@ -22,10 +22,18 @@ export type Write =
 const maxSplices = 16;
 
 /** Replaces each `c` with an `s`. It must be called before any of the writes is applied. */
-export function withCopies(writes: readonly Write[], root: object, view: View): readonly Write[] {
-  return writes.map((write) =>
-    write[0] === 'c' ? ['s', write[1], copyOf(find(root, write[2], write[2].length, view), write[1].length, view)] : write,
-  );
+export function withCopies(
+  writes: readonly Write[],
+  root: object,
+  view: View,
+  onCopy?: (copy: unknown) => void,
+): readonly Write[] {
+  return writes.map((write) => {
+    if (write[0] !== 'c') return write;
+    const copy = copyOf(find(root, write[2], write[2].length, view), write[1].length, view);
+    onCopy?.(copy);
+    return ['s', write[1], copy];
+  });
 }
 
 /** Applies the result of {@link withCopies}, whose values become part of the state. Throws if a path leads nowhere. */
