@@ -1,8 +1,7 @@
 import { decodeText } from '@quorate/interface';
 import type { Patches } from '@quorate/replica/internal';
-import { CallMeter } from '../state/memory/call-meter.ts';
 import { plainProblem } from '../state/plain-data.ts';
-import { meteredView } from '../state/read-only.ts';
+import { Views } from '../state/read-only.ts';
 import { encodeQueryAnswer, isQuery } from './query-messages.ts';
 import type { QueryAnswer } from './query-messages.ts';
 import type { Queries } from './query-types.ts';
@@ -12,7 +11,7 @@ interface ReadParts<State> {
   readonly current: () => readonly [state: State, version: number];
   readonly text: () => Uint8Array;
   readonly describe: (error: unknown) => string;
-  readonly patches: Pick<Patches, 'callLimit'>;
+  readonly patches: Pick<Patches, 'callLimit' | 'history'>;
 }
 
 /** Says what a read asks for. Any other request gets an empty reply, and serves only as a read barrier. */
@@ -65,10 +64,11 @@ export class PlainReads<State extends object> {
         ],
       };
     }
-    const meter = new CallMeter('read', this.#parts.patches.callLimit);
+    const views = new Views(this.#parts.patches);
+    const { meter } = views;
     try {
       const [state, version] = this.#parts.current();
-      const result = run(meteredView(state, meter), query as never, { version });
+      const result = run(views.of(state) as State, query as never, { version });
       // The caller is told of the promise below. Unhandled, its rejection would end the member's process.
       if (result instanceof Promise) result.catch(() => undefined);
       const problem = plainProblem(result, 'answer', 'result');

@@ -1,74 +1,123 @@
 import { argumentError } from '@quorate/interface';
-import { type Application, applicationKey } from '@quorate/replica/internal';
+import { type Application, applicationKey, type Patches } from '@quorate/replica/internal';
 import { absent, fasterScan, type Items, itemsKey } from './list-scans.ts';
 import { CallMeter } from './memory/call-meter.ts';
 
 /** The heap of a proxy, and of its entry in a map that is growing. */
 const viewBytes = 112;
 const keyBytes = 64;
+/** A shorter list is not worth an array of its own for the views of its records. */
+const minIndexedLength = 64;
 
 /**
  * Returns a read-only view of the state. A change outside `apply` would happen on one member only, and make it diverge from the
  * others. The view throws `E_TOO_LARGE` before it would exhaust the heap of the member that runs `machine`.
  */
 export function readOnly<T extends object>(state: T, machine?: object): T {
-  const application = (machine as { readonly [applicationKey]?: Application } | undefined)?.[applicationKey];
-  return meteredView(state, new CallMeter('read', application?.patches.callLimit));
+  const patches = (machine as { readonly [applicationKey]?: Application } | undefined)?.[applicationKey]?.patches;
+  return new Views(patches).of(state) as T;
 }
 
-/** Like {@link readOnly}, for a caller that needs to know whether the meter has ended the read. */
-export function meteredView<T extends object>(state: T, meter: CallMeter): T {
-  // Each object has exactly one view, so that `===` and `indexOf` work on views.
-  const views = new Map<object, object>();
-  let listHandler: ProxyHandler<object> | undefined;
-  const viewOf = (value: unknown): unknown => {
+/** The views of one read. Each object has exactly one view, so that `===` and `indexOf` work on views. */
+export class Views {
+  readonly meter: CallMeter;
+  /** Only patches guarantee that no object is in two places. */
+  readonly #isTree: boolean;
+  readonly #byObject = new Map<object, object>();
+  #longLists: Map<object, ListItems> | undefined;
+  readonly #objectHandler = new ViewHandler(this);
+  readonly #listHandler = new ListHandler(this);
+
+  constructor(patches: Pick<Patches, 'callLimit' | 'history'> | undefined) {
+    this.meter = new CallMeter('read', patches?.callLimit);
+    this.#isTree = patches?.history === 'patches';
+  }
+
+  of(value: unknown): unknown {
     if (typeof value !== 'object' || value === null) return value;
-    let view = views.get(value);
-    if (view === undefined) {
-      meter.add(viewBytes);
-      view = new Proxy(open(value), Array.isArray(value) ? (listHandler ??= { ...handler, ownKeys }) : handler);
-      views.set(value, view);
-    }
+    let view = this.#byObject.get(value);
+    if (view === undefined) this.#byObject.set(value, (view = this.create(value)));
     return view;
-  };
-  // The copy of a frozen list has no view, so it is scanned through its proxy.
-  const itemsOf = (list: object): Items | undefined =>
-    Array.isArray(list) && views.has(list) ? new ViewItems(list, viewOf) : undefined;
-  // The keys of a list take several times the memory of the list.
-  const ownKeys = (list: object): (string | symbol)[] => {
-    meter.borrow(keyBytes * (list as unknown[]).length);
-    return Reflect.ownKeys(list);
-  };
-  const handler: ProxyHandler<object> = {
-    get(target, key) {
-      const value = (target as Record<string | symbol, unknown>)[key];
-      if (typeof value === 'function') return fasterScan(value);
-      return typeof key === 'symbol' && key === itemsKey ? itemsOf(target) : viewOf(value);
-    },
-    getOwnPropertyDescriptor: (target, key) => {
-      const found = Reflect.getOwnPropertyDescriptor(target, key);
-      return found?.value === undefined ? undefined : { ...found, value: viewOf(found.value) };
-    },
-    // A property that is `undefined` counts as absent, although a large state keeps it until its next sweep.
-    has: (target, key) => Reflect.get(target, key) !== undefined,
-    set: refuse,
-    defineProperty: refuse,
-    deleteProperty: refuse,
-    setPrototypeOf: refuse,
-    preventExtensions: refuse,
-  };
-  return viewOf(state) as T;
+  }
+
+  create(value: object): object {
+    this.meter.add(viewBytes);
+    return new Proxy(open(value), Array.isArray(value) ? this.#listHandler : this.#objectHandler);
+  }
+
+  ofProperty(target: object, key: string | symbol, value: unknown): unknown {
+    const index = this.#isIndexed(target) && typeof key === 'string' ? Number(key) : -1;
+    const items = index >= 0 ? this.itemsOf(target) : undefined;
+    return items === undefined ? this.of(value) : items.item(index);
+  }
+
+  itemsOf(list: object): Items | undefined {
+    // The copy of a frozen list has no view, so it is scanned through its proxy.
+    if (!Array.isArray(list) || !this.#byObject.has(list)) return undefined;
+    if (!this.#isIndexed(list)) return new ListItems(list, this, undefined);
+    let items = (this.#longLists ??= new Map<object, ListItems>()).get(list);
+    if (items === undefined) this.#longLists.set(list, (items = new ListItems(list, this, [])));
+    return items;
+  }
+
+  #isIndexed(target: object): boolean {
+    return this.#isTree && Array.isArray(target) && target.length >= minIndexedLength;
+  }
 }
 
-class ViewItems implements Items {
+class ViewHandler implements ProxyHandler<object> {
+  readonly set = refuse;
+  readonly defineProperty = refuse;
+  readonly deleteProperty = refuse;
+  readonly setPrototypeOf = refuse;
+  readonly preventExtensions = refuse;
+  protected readonly views: Views;
+
+  constructor(views: Views) {
+    this.views = views;
+  }
+
+  get(target: object, key: string | symbol): unknown {
+    const value = (target as Record<string | symbol, unknown>)[key];
+    if (typeof value === 'object') return this.views.ofProperty(target, key, value);
+    if (typeof value === 'function') return fasterScan(value);
+    return typeof key === 'symbol' && key === itemsKey ? this.views.itemsOf(target) : value;
+  }
+
+  getOwnPropertyDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
+    const found = Reflect.getOwnPropertyDescriptor(target, key);
+    return found?.value === undefined ? undefined : { ...found, value: this.views.ofProperty(target, key, found.value) };
+  }
+
+  /** A property that is `undefined` counts as absent, although a large state keeps it until its next sweep. */
+  has(target: object, key: string | symbol): boolean {
+    return Reflect.get(target, key) !== undefined;
+  }
+}
+
+class ListHandler extends ViewHandler {
+  /** The keys of a list take several times the memory of the list. */
+  ownKeys(list: object): (string | symbol)[] {
+    this.views.meter.borrow(keyBytes * (list as unknown[]).length);
+    return Reflect.ownKeys(list);
+  }
+}
+
+class ListItems implements Items {
   readonly proxy: object;
   readonly #list: readonly unknown[];
-  readonly #viewOf: (value: unknown) => unknown;
+  readonly #views: Views;
+  /**
+   * For a long list in a tree, each record followed by its view. That is twice as fast as a map. The record tells whether the list has changed,
+   * which a view that outlives its read can see.
+   */
+  readonly #records: object[] | undefined;
 
-  constructor(list: readonly unknown[], viewOf: (value: unknown) => unknown) {
+  constructor(list: readonly unknown[], views: Views, records: object[] | undefined) {
+    this.proxy = views.of(list) as object;
     this.#list = list;
-    this.proxy = viewOf(list) as object;
-    this.#viewOf = viewOf;
+    this.#views = views;
+    this.#records = records;
   }
 
   size(): number {
@@ -77,7 +126,15 @@ class ViewItems implements Items {
 
   item(index: number): unknown {
     const item = this.#list[index];
-    return item === undefined ? absent : this.#viewOf(item);
+    const records = this.#records;
+    if (item === undefined) return absent;
+    if (records === undefined || typeof item !== 'object' || item === null || Array.isArray(item)) return this.#views.of(item);
+    if (records[2 * index] !== item) {
+      const view = this.#views.create(item);
+      records[2 * index] = item;
+      records[2 * index + 1] = view;
+    }
+    return records[2 * index + 1];
   }
 }
 

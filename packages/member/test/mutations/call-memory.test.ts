@@ -8,7 +8,13 @@ const onHeap = (bytes: number) => ({ heapBytes: bytes, totalBytes: bytes });
 const source = (bytes: number) => ({ limit: onHeap(bytes), allocated: () => onHeap(0), collectGarbage() {} });
 const tooLarge = (text: string) => ({ code: 'E_TOO_LARGE', outcome: 'not-applied', message: expect.stringContaining(text) });
 
-const initial = { points: [] as number[][], text: '', other: [] as unknown[], byKey: {} as Record<string, unknown> };
+const initial = {
+  points: [] as number[][],
+  numbers: [] as number[],
+  text: '',
+  other: [] as unknown[],
+  byKey: {} as Record<string, unknown>,
+};
 type State = typeof initial;
 const pointCount = 24_000;
 const long = 'x'.repeat(100_000);
@@ -33,11 +39,16 @@ const excessive: Record<string, (state: State, out: Output) => unknown> = {
   'catches each error, and goes on': (s) => repeat(pointCount, (i) => catching(() => s.points[i]?.fill(2))),
   'stores long texts, and drops them': (s) => (repeat(100, () => s.other.push({ texts: [long] })), (s.other.length = 0)),
   'stores long lists, and drops them': (s) => (repeat(100, () => s.other.push(times(5000, 0))), (s.other.length = 0)),
-  'stores long keys, and drops them': (s) => (repeat(100, (i) => (s.byKey[i + long] = 0)), (s.byKey = {})),
+  'stores long keys, and drops them': (s) => repeat(100, (i) => (s.byKey[i + long] = undefined)),
   'stores one object many times over': (s) => ((s.other = []), repeat(20, () => (s.other = [s.other, s.other]))),
   'fills a list that it has stored': (s) => ((s.other = []), repeat(100, () => s.other.push(long))),
   'copies a part of the state many times': (s) => s.other.push(s.points, s.points),
   'lists the keys of a long list': (s) => ((s.other.length = 100_000), Object.keys(s.other)),
+  'repeats a long key in its patch': (s) => repeat(100, (i) => Object.assign(s.byKey[long] as object, { [i]: 0 })),
+  'repeats a long key in the sources of its patch': (s) => repeat(100, () => s.other.push(s.byKey[long])),
+  'stores a text that is small only until it is encoded': (s) => s.other.push(times(10, long)),
+  'replaces a long list of numbers': (s) => (s.numbers = s.numbers.toReversed()),
+  'returns a part of the state many times': (s) => times(100, s.byKey),
   'returns a text many times': (s) => times(100, s.text),
   'emits a text many times': (s, out) => repeat(100, () => out.emit({ text: s.text })),
 };
@@ -50,7 +61,8 @@ const state = defineState({
   mutations: {
     fill(s, { count }: { count: number }) {
       repeat(count, () => s.points.push([1]));
-      s.text = long;
+      if (s.text === '')
+        Object.assign(s, { text: long, byKey: { [long]: {} }, numbers: Array.from({ length: count }, (_, i) => i) });
     },
     run(s, { name }: { name: string }, _stamp, out) {
       runs.count += 1;

@@ -108,6 +108,12 @@ describe('a draft', () => {
     ['getters', (s) => Object.defineProperty(s, 'other', { get: () => 1, enumerable: true })],
   ])('refuses: %s', (text, mutation) => expect(() => recordWrites(large(), directStore, mutation)).toThrow(text));
 
+  it('ends with its call also for a record that was only read', () => {
+    let kept = { n: 0 };
+    recordWrites(large(), directStore, ({ list }) => (kept = list.find(({ n }) => n === 1) ?? kept));
+    expect(() => kept.n).toThrow('after its mutation');
+  });
+
   it('prints like the state, and ends with its call', () => {
     let kept = [0];
     let iterator = kept.values();

@@ -1,7 +1,7 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { recordWrites } from '../../src/state/mutations/draft/record-writes.ts';
 import { directStore } from '../../src/state/mutations/patches/store.ts';
-import { readOnly } from '../../src/state/read-only.ts';
+import { readOnly, Views } from '../../src/state/read-only.ts';
 import { randomSource } from '../fixtures/random-programs.ts';
 import { changingScan, randomScan } from '../fixtures/random-scans.ts';
 
@@ -33,6 +33,45 @@ it('a scan of a read-only view equals that of a plain list, also with holes, rep
     const scan = (scanned: unknown[]): unknown[] => randomScan(scanned, randomSource(seed), () => undefined);
     expect(scan(readOnly({ list }).list), `seed ${seed}`).toEqual(scan(list));
   }
+});
+
+describe('a view of a long list in a tree', () => {
+  const longList = (): unknown[] => Array.from({ length: 64 }, (_, i) => [{ i }, [{ i }], null, { i }, i][i % 5]);
+  const viewOf = (list: unknown[], history: 'patches' | 'commands' = 'patches') =>
+    new Views({ history, callLimit: undefined }).of(list) as unknown[];
+
+  it('is scanned like a plain list', () => {
+    for (const seed of seeds.slice(0, 100)) {
+      const scan = (list: unknown[]): unknown[] => randomScan(list, randomSource(seed), () => undefined);
+      expect(scan(viewOf(longList())), `seed ${seed}`).toEqual(scan(longList()));
+    }
+  });
+
+  it('has one view of each record, however that is reached', () => {
+    const view = viewOf(longList());
+    const ways = [
+      [...view],
+      view.slice(),
+      Object.values(Object.getOwnPropertyDescriptors(view)).map(({ value }) => value as unknown),
+    ];
+    for (const items of ways) expect(view.every((item, i) => item === items[i])).toBe(true);
+    expect(() => Object.assign(view[3] as object, { i: 0 })).toThrow('must not modify');
+    expect(Reflect.get(view, '__proto__')).toHaveLength(0);
+  });
+
+  it('follows later changes of the list', () => {
+    const list = longList();
+    const view = viewOf(list);
+    expect(view[0]).toEqual({ i: 0 });
+    list.unshift({ i: -1 });
+    expect([view[0], view[1]]).toEqual([{ i: -1 }, { i: 0 }]);
+  });
+
+  it('is not assumed for commands, which can put an object in two places', () => {
+    const list = longList();
+    const view = viewOf([...list, list[0]], 'commands');
+    expect(view.at(-1)).toBe(view[0]);
+  });
 });
 
 it('a scan of a view gives out only views, and skips undefined items as `in` does', () => {

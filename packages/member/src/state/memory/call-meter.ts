@@ -28,10 +28,10 @@ export class CallMeter implements CallMemory {
     if ((this.bytes += bytes) > this.#checkAtBytes) this.#check(bytes);
   }
 
-  /** Counts memory that outlives the call. */
-  keep(bytes: number): void {
+  /** Counts memory that outlives the call, and `furtherBytes` that do not. */
+  keep(bytes: number, furtherBytes = 0): void {
     this.keptBytes += bytes;
-    this.add(bytes);
+    this.add(bytes + furtherBytes);
   }
 
   /** Asks for memory that is garbage after the next operation. */

@@ -59,7 +59,6 @@ export function runMutation(
   };
   try {
     const writes = recordWrites(state, view, mutate, meter);
-    meter.add(encodingSize(writes));
     const resolved = withCopies(writes, state, view, (copy) => countCopy(plainSize(copy), meter));
     return { writes, resolved, heldBytes: meter.keptBytes, events, answer };
   } catch (error) {
@@ -80,8 +79,7 @@ function meteredJson(value: unknown, kind: 'answer' | 'event', meter: CallMeter)
 
 /** A copy is a few bytes in the patch, so no limit on patches sees it. It counts double, as it will in the state. */
 function countCopy(bytes: number, meter: CallMeter): void {
-  meter.keep(bytes);
-  meter.add(bytes);
+  meter.keep(bytes, bytes);
 }
 
 export function refused(error: string, refusal: Refusal): Outcome {

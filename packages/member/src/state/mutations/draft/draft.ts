@@ -1,6 +1,8 @@
 import { absent } from '../../list-scans.ts';
 import type { CallMeter } from '../../memory/call-meter.ts';
+import { ownSize } from '../../memory/plain-size.ts';
 import { isContainer, type Key, type View } from '../patches/store.ts';
+import { DraftHandler } from './draft-handler.ts';
 
 /** What the drafts of one call of a mutation share. */
 export interface Call {
@@ -8,22 +10,13 @@ export interface Call {
   readonly meter: CallMeter;
   /** Estimates the heap of a value that the mutation stores. */
   readonly sizeOf: (value: unknown) => number;
-  readonly draftOf: (original: object, parent: Draft, step: Key) => Draft;
+  readonly draftOf: (handler: DraftHandler) => Draft;
   isOver: boolean;
 }
 
-/** The heap of a draft with its proxy, of its collections once it has changed, of a stored slot, and of a listed key. */
-export const draftBytes = { read: 192, changed: 256, slot: 96, key: 64 } as const;
+/** The heap of a proxy with its handler, of a draft, of its collections once it has changed, of a stored slot, and of a listed key. */
+export const draftBytes = { proxy: 144, draft: 128, changed: 256, slot: 96, key: 64 } as const;
 const draftKey = Symbol('draft');
-
-const inspection = {
-  // Node prints the target of a proxy, and calls this method on the proxy.
-  [Symbol.for('nodejs.util.inspect.custom')](this: object): unknown {
-    return JSON.parse(JSON.stringify(this));
-  },
-};
-/** A proxy may not differ from a frozen target, so the targets are stand-ins. */
-const targets = { object: { ...inspection }, list: Object.assign([], inspection) };
 
 /** Returns the draft behind a proxy. Throws if the call of that draft is over. */
 export function draftBehind(value: unknown): Draft | undefined {
@@ -31,10 +24,10 @@ export function draftBehind(value: unknown): Draft | undefined {
 }
 
 /**
- * An object or a list of the state as a mutation sees it. It is the handler of its proxy, and keeps all changes to itself. What a mutation
+ * An object or a list of the state as a mutation sees it. It keeps all changes to itself. What a mutation
  * stores is kept as it is, so that later changes through any reference count.
  */
-export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<object> {
+export abstract class Draft<Slot extends Key = Key> {
   readonly original: object;
   readonly proxy: object;
   /** The values that the mutation has stored. */
@@ -46,15 +39,15 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
   protected readonly call: Call;
   readonly #parent: Draft | undefined;
   /** Most drafts have one child, and need no collection. */
-  #firstChild: Draft | undefined;
+  #firstChild: DraftHandler | undefined;
 
-  constructor(call: Call, original: object, parent: Draft | undefined, step: Key) {
-    call.meter.add(draftBytes.read);
+  constructor({ call, original, parent, step, proxy }: DraftHandler) {
+    call.meter.add(draftBytes.draft);
     this.call = call;
     this.original = original;
     this.#parent = parent;
     this.step = step as Slot;
-    this.proxy = new Proxy(Array.isArray(original) ? targets.list : targets.object, this);
+    this.proxy = proxy;
   }
 
   /** Where the original is in the state before the mutation. */
@@ -62,59 +55,41 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
     return this.#parent === undefined ? [] : [...this.#parent.origin, this.step];
   }
 
-  /** Returns the draft of a child other than the first, which is the same one each time. */
-  protected abstract laterChild(slot: Slot, old: object): Draft;
+  /** Returns the handler of a child other than the first, which is the same one each time. */
+  protected abstract laterChild(slot: Slot, old: object): DraftHandler;
   protected abstract read(key: string): unknown;
   protected abstract write(key: string, value: unknown): void;
   protected abstract listKeys(): readonly string[];
   protected abstract inherited(key: string | symbol): unknown;
 
-  get(_: object, key: string | symbol): unknown {
+  get(key: string | symbol): unknown {
     const value = this.own(key);
     if (value !== absent) return value;
     // A key from a client must not lead to the prototype of all objects.
     return key === draftKey ? this : key === '__proto__' ? undefined : this.inherited(key);
   }
 
-  set(_: object, key: string | symbol, value: unknown): boolean {
+  /** Returns `absent` unless the draft has the key itself. */
+  own(key: string | symbol): unknown {
+    this.check();
+    return typeof key === 'string' ? this.read(key) : absent;
+  }
+
+  /** The value `absent` deletes a property. */
+  set(key: string | symbol, value: unknown): void {
     this.check();
     if (typeof key === 'symbol' || key === '__proto__') throw new TypeError(`the state cannot have the key ${String(key)}`);
     this.write(key, value);
-    return true;
   }
 
-  defineProperty(target: object, key: string | symbol, descriptor: PropertyDescriptor): boolean {
-    if (!('value' in descriptor) || descriptor.enumerable !== true)
-      throw new TypeError('the state cannot have getters, setters or hidden properties');
-    return this.set(target, key, descriptor.value);
-  }
-
-  deleteProperty(_: object, key: string | symbol): boolean {
-    if (this.own(key) !== absent) this.write(key as string, absent);
-    return true;
-  }
-
-  has(target: object, key: string | symbol): boolean {
-    return this.own(key) !== absent || key in target;
-  }
-
-  ownKeys(): ArrayLike<string> {
+  keys(): readonly string[] {
     this.check();
     return this.listKeys();
   }
 
-  getOwnPropertyDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
-    const value = this.own(key);
-    const isOrdinary = key !== 'length' || target !== targets.list;
-    return value === absent ? undefined : { value, writable: true, enumerable: isOrdinary, configurable: isOrdinary };
-  }
-
-  preventExtensions(): never {
-    throw new TypeError('the state cannot be frozen or sealed');
-  }
-
-  setPrototypeOf(): never {
-    throw new TypeError('the state cannot get another prototype');
+  protected childOf(slot: Slot, old: object): DraftHandler {
+    this.call.meter.add(draftBytes.proxy);
+    return new DraftHandler(this.call, old, this, slot);
   }
 
   /** Returns what the mutation sees in a slot, whose value before the mutation was `old`. */
@@ -126,16 +101,15 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
       return value;
     }
     if (!isContainer(old)) return old === undefined ? absent : old;
-    this.#firstChild ??= this.call.draftOf(old, this, slot);
+    this.#firstChild ??= this.childOf(slot, old);
     return (this.#firstChild.step === slot ? this.#firstChild : this.laterChild(slot, old)).proxy;
   }
 
   protected store(slot: Slot, value: unknown): void {
     const { meter, sizeOf } = this.call;
     const written = (this.written ??= new Map<Slot, unknown>());
-    const before = written.get(slot);
-    if (before === undefined && !written.has(slot)) meter.add(draftBytes.slot + sizeOf(slot) + sizeOf(value));
-    else if (before !== value) meter.add(sizeOf(value) - sizeOf(before));
+    if (!written.has(slot)) meter.add(draftBytes.slot + ownSize(slot) + sizeOf(value));
+    else if (written.get(slot) !== value) meter.add(sizeOf(value) - sizeOf(written.get(slot)));
     written.set(slot, value);
     this.markChanged();
   }
@@ -150,10 +124,5 @@ export abstract class Draft<Slot extends Key = Key> implements ProxyHandler<obje
   protected check(): void {
     if (this.call.isOver)
       throw new TypeError('the state was used after its mutation had returned. Return what you need as the reply instead');
-  }
-
-  private own(key: string | symbol): unknown {
-    this.check();
-    return typeof key === 'string' ? this.read(key) : absent;
   }
 }

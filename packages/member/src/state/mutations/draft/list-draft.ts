@@ -1,6 +1,7 @@
 import { absent, fasterScan, type Items, itemsKey } from '../../list-scans.ts';
 import type { Run } from '../patches/writes.ts';
 import { Draft, draftBehind, draftBytes } from './draft.ts';
+import type { DraftHandler } from './draft-handler.ts';
 
 /** The built-in versions of these methods would write every later item. */
 const methods: Readonly<Record<string | symbol, unknown>> = {
@@ -26,7 +27,7 @@ export class ListDraft extends Draft<number> implements Items {
   readonly old: readonly unknown[] = this.call.view.items(this.original as unknown[]);
   /** Undefined while each item is in the slot of its index, because most lists are only read. */
   #pieces: Run[] | undefined;
-  #children: (Draft | undefined)[] | undefined;
+  #children: (DraftHandler | undefined)[] | undefined;
   #length = this.old.length;
   #nextSlot = this.old.length + 1;
   /** The piece that was used last, and the index of its first item. With it, a loop over many pieces takes linear time. */
@@ -64,8 +65,8 @@ export class ListDraft extends Draft<number> implements Items {
     this.markChanged();
   }
 
-  protected laterChild(slot: number, old: object): Draft {
-    return ((this.#children ??= [])[slot] ??= this.call.draftOf(old, this, slot));
+  protected laterChild(slot: number, old: object): DraftHandler {
+    return ((this.#children ??= [])[slot] ??= this.childOf(slot, old));
   }
 
   protected read(key: string): unknown {

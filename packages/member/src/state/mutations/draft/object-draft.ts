@@ -1,16 +1,17 @@
 import { absent } from '../../list-scans.ts';
 import { keysInOrder } from '../patches/store.ts';
 import { Draft, draftBytes } from './draft.ts';
+import type { DraftHandler } from './draft-handler.ts';
 
 /** The draft of an object. It never copies the object, which may have millions of keys. */
 export class ObjectDraft extends Draft<string> {
   /** The keys that were added, or deleted and added again. `written` has them in their order. */
   added: Set<string> | undefined;
-  #children: Map<string, Draft> | undefined;
+  #children: Map<string, DraftHandler> | undefined;
 
-  protected laterChild(key: string, old: object): Draft {
-    let child = (this.#children ??= new Map<string, Draft>()).get(key);
-    if (child === undefined) this.#children.set(key, (child = this.call.draftOf(old, this, key)));
+  protected laterChild(key: string, old: object): DraftHandler {
+    let child = (this.#children ??= new Map<string, DraftHandler>()).get(key);
+    if (child === undefined) this.#children.set(key, (child = this.childOf(key, old)));
     return child;
   }
 
@@ -20,8 +21,9 @@ export class ObjectDraft extends Draft<string> {
 
   protected write(key: string, value: unknown): void {
     const { written } = this;
-    const wasDeleted = written?.get(key) === absent;
-    const isAdded = written?.has(key) === true ? wasDeleted : this.call.view.get(this.original, key) === undefined;
+    const isWritten = written?.has(key) === true;
+    const wasDeleted = isWritten && written.get(key) === absent;
+    const isAdded = isWritten ? wasDeleted : this.call.view.get(this.original, key) === undefined;
     this.store(key, value);
     if (!isAdded) return;
     (this.added ??= new Set()).add(key);

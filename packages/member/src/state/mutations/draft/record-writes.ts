@@ -2,13 +2,14 @@ import { absent } from '../../list-scans.ts';
 import { CallMeter } from '../../memory/call-meter.ts';
 import { ownSize, slotSize } from '../../memory/plain-size.ts';
 import { isPlain, maxDepth, plainProblem } from '../../plain-data.ts';
-import { isContainer, type Key, keysInOrder, type Properties, type View } from '../patches/store.ts';
+import { isContainer, keysInOrder, type Properties, type View } from '../patches/store.ts';
 import { type Part, type Path, pathText, type Write } from '../patches/writes.ts';
 import { type Call, type Draft, draftBehind } from './draft.ts';
+import { DraftHandler } from './draft-handler.ts';
 import { ListDraft } from './list-draft.ts';
 import { matchItems } from './match-items.ts';
 import { ObjectDraft } from './object-draft.ts';
-import { storedSize } from './value-sizes.ts';
+import { encodingSize, ownEncodingSize, storedSize } from './value-sizes.ts';
 
 /** A list with more changes is compared as a whole, which also finds the items that a sort has only moved. */
 const maxSingleChanges = 32;
@@ -25,10 +26,8 @@ export function recordWrites<State extends object>(
   mutate: (draft: State) => void,
   meter: CallMeter = new CallMeter('mutation'),
 ): Write[] {
-  const draftOf = (original: object, parent: Draft | undefined, step: Key): Draft =>
-    Array.isArray(original) ? new ListDraft(call, original, parent, step) : new ObjectDraft(call, original, parent, step);
   const call: Call = { view, meter, sizeOf: storedSize, draftOf, isOver: false };
-  const [root, recorder] = [draftOf(state, undefined, ''), new Recorder(view, meter)];
+  const [root, recorder] = [new DraftHandler(call, state, undefined, '').draft, new Recorder(view, meter)];
   try {
     mutate(root.proxy as State);
     // The mutation may have caught the meter's error, which the meter then throws again.
@@ -38,6 +37,10 @@ export function recordWrites<State extends object>(
   } finally {
     call.isOver = true;
   }
+}
+
+function draftOf(handler: DraftHandler): Draft {
+  return Array.isArray(handler.original) ? new ListDraft(handler) : new ObjectDraft(handler);
 }
 
 /** Compares what a mutation has touched with the state before it. */
@@ -71,7 +74,9 @@ class Recorder {
   }
 
   #record(write: Write): void {
-    this.#meter.keep(patchBytes.write + write[1].length * slotSize(write, ''));
+    let encodingBytes = write[0] === 'c' ? encodingSize(write[2]) : 0;
+    for (const key of write[1]) encodingBytes += ownEncodingSize(key);
+    this.#meter.keep(patchBytes.write, encodingBytes);
     this.writes.push(write);
   }
 
@@ -156,13 +161,14 @@ class Recorder {
       return null;
     }
     check(value, path);
-    this.#meter.keep(ownSize(value));
+    this.#meter.keep(ownSize(value), ownEncodingSize(value));
     // JSON has no negative zero.
     if (!isContainer(value)) return value === 0 ? 0 : value;
     const copy = (Array.isArray(value) ? [] : {}) as Properties;
     for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) {
       const item = (value as Properties)[key];
-      this.#meter.keep(slotSize(value, key as string) + (typeof item === 'string' ? ownSize(item) : 0));
+      const text = typeof item === 'string' ? item : undefined;
+      this.#meter.keep(slotSize(value, key as string) + ownSize(text), ownEncodingSize(key) + ownEncodingSize(text));
       if (typeof item === 'string') copy[key] = item;
       else if (item !== undefined || typeof key === 'number') copy[key] = this.#literal(item, [...path, key]);
     }

@@ -29,7 +29,7 @@ export class Overlay implements Store {
 
   get(owner: object, key: Key): unknown {
     if (Array.isArray(owner)) return this.items(owner)[key as number];
-    const pending = this.#objects.get(owner)?.get(key);
+    const pending = this.#objects.size === 0 ? undefined : this.#objects.get(owner)?.get(key);
     return pending === undefined ? this.#below.get(owner, key) : pending.value;
   }
 
