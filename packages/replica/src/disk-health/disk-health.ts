@@ -13,13 +13,14 @@ const checksUntilTransfer = 3;
 const checksUntilRecovery = 30;
 /** A healthy disk under load may take a second for a sync, however short the election timeout is. */
 const minCheckMs = 400;
+const queueWarningEveryMs = 60_000;
 
 /** The reason with which a member closes and refuses links while its disk is stalled. */
 export const stalledReason = 'E_DISK_STALLED: the disk of the refusing end does not complete writes. Check that disk.';
 /** The text with which it refuses calls. Their code is `E_NO_LEADER`, at which all clients turn to another member. */
 export const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
 
-type Target = Pick<DiskHealth<unknown>, 'report' | 'rank'> & { slowUntilMs?: number };
+type Target = Pick<DiskHealth<unknown>, 'report' | 'rank'> & { slowUntilMs?: number; queueWarningAtMs?: number };
 
 /** What the verdicts need from the rest of the member. */
 export interface DiskPeers {
@@ -39,6 +40,8 @@ export class DiskHealth<M> {
   readonly checkMs: number;
   /** The time until which the disk counts as slow. On a node, the directory's replica keeps it for all groups. */
   slowUntilMs: number = Number.NEGATIVE_INFINITY;
+  /** The time from which a wait for the thread pool is logged again. The directory's replica keeps it too. */
+  queueWarningAtMs: number = Number.NEGATIVE_INFINITY;
   private readonly member: Member<M>;
   private readonly peers: DiskPeers;
   /** What has stalled in this member, and the text that says so. */
@@ -84,6 +87,16 @@ export class DiskHealth<M> {
   /** Takes the number of checks for which the journal has completed no write. */
   journalWaited(checks: number): void {
     this.note(this, checks >= checksUntilStall ? `the disk has completed no write for ${checks * this.checkMs} ms` : undefined);
+  }
+
+  /** Called at a check at which the journal's write still waits for a thread, which says nothing about the disk. */
+  journalQueued(now: number): void {
+    if (now < (this.journalTarget.queueWarningAtMs ?? Number.NEGATIVE_INFINITY)) return;
+    this.journalTarget.queueWarningAtMs = now + queueWarningEveryMs;
+    this.member.log(
+      'warn',
+      "writes wait for other jobs in Node's thread pool. Run fewer at a time, or raise UV_THREADPOOL_SIZE.",
+    );
   }
 
   /** Called at a check at which committed entries wait for the disk. For the last `checks` checks, no other disk was behind. */

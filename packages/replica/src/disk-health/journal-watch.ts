@@ -49,8 +49,10 @@ export class JournalWatch<M> {
     if (!writer.isWriting && !tracker.writing && admission.unsavedDisks === 0) return this.written();
     if (this.stallChecks >= checksUntilStall) return;
     const { diskHealth } = this.parts.member;
-    if (now >= this.stallCheckAtMs) diskHealth.journalWaited(++this.stallChecks);
-    else if (Number.isFinite(this.stallCheckAtMs)) return;
+    if (now >= this.stallCheckAtMs) {
+      if (this.waitsForPool()) diskHealth.journalQueued(now);
+      else diskHealth.journalWaited(++this.stallChecks);
+    } else if (Number.isFinite(this.stallCheckAtMs)) return;
     this.stallCheckAtMs = this.stallChecks >= checksUntilStall ? Number.POSITIVE_INFINITY : now + diskHealth.checkMs;
   }
 
@@ -64,7 +66,7 @@ export class JournalWatch<M> {
       return;
     }
     if (now >= this.lagCheckAtMs) {
-      const isBehind = apply.open < this.committed;
+      const isBehind = apply.open < this.committed && !this.waitsForPool();
       // Followers that are late with the proposals share the backlog, and a new leader would only add to the delay.
       this.lagChecks = isBehind && member.leading && apply.committed >= this.proposed ? this.lagChecks + 1 : 0;
       if (isBehind) member.diskHealth.journalLagged(this.lagChecks, now);
@@ -76,6 +78,11 @@ export class JournalWatch<M> {
     }
     // A transfer that fails holds up commands, so the next attempt waits for new checks.
     if (member.diskHealth.handOverIfSlow(this.lagChecks, now)) this.lagChecks = 0;
+  }
+
+  /** True if the journal has no thread of its own, and its disk has not been given the write yet. */
+  private waitsForPool(): boolean {
+    return this.parts.member.options.storage.journal.stats()['waitsForPool'] === 1;
   }
 
   /** Flow control bounds what each follower has in memory, but not the sum over the groups of a node. */
