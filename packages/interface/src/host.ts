@@ -41,8 +41,24 @@ export interface Disk {
    * makes an empty file that only its owner may read, and fails if the file exists.
    */
   open(path: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void): void;
-  /** Writes the chunks at `offset`. It may write fewer bytes than requested without failing, so check the count. */
-  write(file: number, offset: number, chunks: readonly Uint8Array[], done: (written: number | Failure) => void): void;
+  /**
+   * Writes the chunks at `offset`. It may write fewer bytes than requested without failing, so check the count. `syncFollows` is a hint
+   * that `sync` is called next, so that the disk can do both in one job.
+   */
+  write(
+    file: number,
+    offset: number,
+    chunks: readonly Uint8Array[],
+    done: (written: number | Failure) => void,
+    syncFollows?: boolean,
+  ): void;
+  /**
+   * Says that a member's writes depend on the files directly in this folder from now on, until the directory that contains it is unlocked.
+   * Their calls should not wait for unrelated work. This is only a hint, and changes no result.
+   */
+  prioritize?(folder: string): void;
+  /** Returns true while a call for such a folder waits for a thread that other work occupies, which is no fault of the disk. */
+  isQueued?(folder: string): boolean;
   /**
    * Turns direct I/O for the file on or off. This is only a hint, and changes no result. It suits a file that is rarely read and
    * gets one write at a time, which usually ends on a 4096-byte page boundary and is synced soon.
@@ -59,9 +75,10 @@ export interface Disk {
   readUncached?(file: number, offset: number, bytes: number, done: (data: Uint8Array | Failure) => void): void;
   /**
    * Makes the file's data durable, with the metadata that is needed to read it back (`fdatasync`). After a failure the unsynced
-   * content is unknown, even if a later sync succeeds.
+   * content is unknown, even if a later sync succeeds. `waitedMs` tells how long the sync and its writes waited for a thread or a CPU
+   * instead of the disk, if that is known.
    */
-  sync(file: number, done: (failure?: Failure) => void): void;
+  sync(file: number, done: (failure?: Failure, waitedMs?: number) => void): void;
   /** Makes the creation, renaming and removal of the directory's files durable. */
   syncDirectory(path: string, done: (failure?: Failure) => void): void;
   /** Cuts the file to a length of `bytes`. */
@@ -88,7 +105,7 @@ export interface Disk {
   lock(path: string, done: (failure?: Failure) => void): void;
   unlock(path: string, done: (failure?: Failure) => void): void;
   /**
-   * Where syncs currently run, for metrics: `inline` on the event loop while they are fast, or in the thread `pool` while they
+   * Where syncs currently run, for metrics: `inline` on the event loop while they are fast, or `pool` for any other thread while they
    * are slow.
    */
   readonly syncMode: 'inline' | 'pool';

@@ -180,6 +180,7 @@ export class FileStorage implements Storage {
         const finish: Done = (failed) => {
           if (failed !== undefined) return fail(failed);
           this.#assemble(identity);
+          disk.prioritize?.(directory);
           done(identity);
         };
         // A new directory has nothing to lose, and an engine may be created under its disk id at once.

@@ -4,7 +4,7 @@ import { raft } from '@quorate/raft';
 import { fileStorage, nodeDisk } from '@quorate/storage-file';
 import { tcpTransport } from '@quorate/transport-tcp';
 
-export function open({ name, members, directory, ...options }) {
+export function open({ name, members, directory, syncLimits, ...options }) {
   const host = nodeHost();
   return openMember({
     name,
@@ -12,7 +12,7 @@ export function open({ name, members, directory, ...options }) {
     state: { name: 'counter', initial: { total: 0 }, apply: (state, { add }) => (state.total += add) },
     core: raft(),
     transport: tcpTransport({ listen: [members[name]] }),
-    storage: fileStorage({ directory, disk: nodeDisk(), host }),
+    storage: fileStorage({ directory, disk: nodeDisk({ syncLimits, report: console.error }), host }),
     host,
     ...options,
   });

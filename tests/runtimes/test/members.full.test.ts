@@ -13,7 +13,9 @@ async function survivesKills(on: readonly Runtime[], context: TestContext): Prom
   const folder = scratchFolder();
   const members = await membersOf(on.length);
   const start = (i: number, shift = 0): MemberProcess => {
-    const settings = { name: `n${i + 1}`, members, directory: join(folder, `n${i + 1}`), snapshotCount: 50 };
+    // Every other member syncs on the journal's thread.
+    const syncLimits = i % 2 === 1 ? { stallMs: 0, fastMs: 0 } : undefined;
+    const settings = { name: `n${i + 1}`, members, directory: join(folder, `n${i + 1}`), snapshotCount: 50, syncLimits };
     return startMember(commands[(i + shift) % on.length] ?? [], 'tcp-and-files.mjs', settings);
   };
   const askAll = <Result>(asked: readonly MemberProcess[], type: string, fields?: object): Promise<Result[]> =>

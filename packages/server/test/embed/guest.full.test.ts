@@ -38,6 +38,21 @@ test('a member in a worker takes the limit of the old generation, and ZeroMQ war
   expect(lines).toEqual([String(64 * 2 ** 20), 'ok', expect.stringMatching(/^QuorateWarning .*allowWorker/u), 'ok', 'ok']);
 });
 
+test('a member in a worker has a thread for its journal, which lets the process end', async () => {
+  const lines = await run(`import { isMainThread, Worker } from 'node:worker_threads';
+    if (isMainThread) new Worker('./program.mjs');
+    else {
+      for (const event of ['worker', 'warning']) process.on(event, ({ message = event }) => console.log(message));
+      const { fileStorage, nodeDisk } = await import(${built('storage-file')});
+      const disk = nodeDisk({ syncLimits: { stallMs: 0, fastMs: 0 }, report: console.log });
+      const member = await open({ storage: fileStorage({ directory: 'n1', disk, segmentBytes: 65_536 }) });
+      for (let i = 0; i < 4; i++) await member.execute('x'.repeat(40_000));
+      await member.close();
+      console.log('closed');
+    }`);
+  expect(lines).toEqual(['worker', 'closed']);
+});
+
 test('forceCollections: false leaves the flags of V8 alone', async () => {
   const lines = await run(`import v8 from 'node:v8';
     v8.setFlagsFromString = (flag) => console.log(flag);

@@ -1,26 +1,32 @@
-/** Where syncs run: `inline` blocks the event loop, and `pool` uses the thread pool. */
+import type { LoopShare } from './loop-share.ts';
+
+/** Where syncs run: `inline` blocks the event loop, and `pool` stands for any other thread. */
 export type SyncMode = 'inline' | 'pool';
 
 /** Decides where syncs run, by their measured duration. */
 export interface SyncGauge {
   readonly mode: SyncMode;
-  /** Records the duration of one small sync that ended at `nowMs`, and how many bytes it wrote. */
-  record(durationMs: number, nowMs: number, bytes?: number): void;
+  /**
+   * Records the duration of one small sync that ended at `nowMs`, and how many bytes it wrote. Returns the duration without the wait
+   * for a CPU. `isNet` says that the caller has left that out already.
+   */
+  record(durationMs: number, nowMs: number, bytes?: number, isNet?: boolean): number;
 }
 
 /**
  * The thresholds, in milliseconds, that decide where syncs run. A sync in the event loop saves two thread switches, but delays
- * heartbeats for its whole duration. For a larger batch, `slowMs` and `fastMs` apply to each 128 KiB.
+ * heartbeats for its whole duration. For a larger batch, `slowMs` and `fastMs` apply to each 128 KiB. If no threshold is given,
+ * syncs also leave the event loop once they take over 5 % of the time from a loop with other work.
  */
 export interface SyncLimits {
-  /** Syncs move to the thread pool if their moving average reaches this. Default 2. */
+  /** Syncs leave the event loop if their moving average reaches this. Default 2. */
   readonly slowMs: number;
-  /** Syncs move to the thread pool after a single one that took this long. Default 50, half of the default heartbeat interval. */
+  /** Syncs leave the event loop after a single one that took this long. Default 50, half of the default heartbeat interval. */
   readonly stallMs: number;
   /** Syncs return to the event loop once a quarter of the recent ones took less than this. Default 1. */
   readonly fastMs: number;
   /**
-   * The minimum stay in the thread pool. Default 1000. It doubles, up to `longestMs` (default 60 000), whenever syncs have to
+   * The minimum stay outside the event loop. Default 1000. It doubles, up to `longestMs` (default 60 000), whenever syncs have to
    * leave the event loop again within ten times the previous stay.
    */
   readonly quarantineMs: number;
@@ -41,9 +47,14 @@ const outlier = 2;
 
 /**
  * Creates a gauge that starts in mode `inline`, because the first syncs happen during startup, when no heartbeat is due. `cpuWaitMs` tells
- * how long the sync that has just ended waited for a CPU. That time does not count, because the thread pool would only add to it.
+ * how long the sync that has just ended waited for a CPU. That time does not count, because another thread would only add to it.
+ * With `share`, syncs also stay out of a loop from which they would take too much.
  */
-export function createSyncGauge(limits: SyncLimits = defaultSyncLimits, cpuWaitMs: () => number = () => 0): SyncGauge {
+export function createSyncGauge(
+  limits: SyncLimits = defaultSyncLimits,
+  cpuWaitMs: () => number = () => 0,
+  share?: LoopShare,
+): SyncGauge {
   const recent = new Float64Array(recentCount);
   let seen = 0;
   let averageMs = 0;
@@ -59,28 +70,30 @@ export function createSyncGauge(limits: SyncLimits = defaultSyncLimits, cpuWaitM
 
   const gauge: SyncGauge & { mode: SyncMode } = {
     mode: 'inline',
-    record(elapsedMs, nowMs, bytes = 0): void {
+    record(elapsedMs, nowMs, bytes = 0, isNet = false): number {
       const { mode } = gauge;
       // Asking costs a system call, and a fast sync needs no excuse.
       const isFast = elapsedMs < (mode === 'inline' ? limits.slowMs : limits.fastMs);
-      const durationMs = isFast ? elapsedMs : Math.max(elapsedMs - cpuWaitMs(), 0);
+      const durationMs = isFast || isNet ? elapsedMs : Math.max(elapsedMs - cpuWaitMs(), 0);
       const perUnitMs = durationMs / Math.max(bytes / unitBytes, 1);
       const counted = Math.min(perUnitMs, limits.slowMs * outlier);
       averageMs += (counted - averageMs) * weight;
       recent[seen++ % recentCount] = perUnitMs;
+      share?.record(durationMs, perUnitMs, mode === 'inline' ? elapsedMs : 0, nowMs);
+      const takesTooMuch = share?.isTooLarge === true;
       if (mode === 'inline') {
-        const slow = durationMs >= limits.stallMs || averageMs >= limits.slowMs;
-        if (!slow) return;
+        const slow = durationMs >= limits.stallMs || averageMs >= limits.slowMs || takesTooMuch;
+        if (!slow) return durationMs;
         const mistake = quarantineMs > 0 && nowMs - sinceMs < quarantineMs * 10;
         quarantineMs = mistake ? Math.min(quarantineMs * 2, limits.longestMs) : limits.quarantineMs;
         enter('pool', nowMs);
-        return;
+        return durationMs;
       }
       // Durations in the pool include the wait for the event loop, so a busy loop looks like a slow disk. The lower quartile is
       // used because that wait does not affect it.
-      if (seen < recentCount || nowMs - sinceMs < quarantineMs) return;
-      if ((recent.toSorted()[recentCount / 4] as number) >= limits.fastMs) return;
-      enter('inline', nowMs);
+      if (seen < recentCount || nowMs - sinceMs < quarantineMs || takesTooMuch) return durationMs;
+      if ((recent.toSorted()[recentCount / 4] as number) < limits.fastMs) enter('inline', nowMs);
+      return durationMs;
     },
   };
   return gauge;

@@ -140,7 +140,9 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
   }
 
   stats(): Readonly<Record<string, number | string>> {
-    return { ...this.#counts, syncMode: this.#context.disk.syncMode, segments: this.#segments.length };
+    const { disk, directory } = this.#context;
+    const queued = disk.isQueued?.(directory) === true && { waitsForPool: 1 };
+    return { ...this.#counts, syncMode: disk.syncMode, segments: this.#segments.length, ...queued };
   }
 
   /** Writes what is queued, and closes all files. */
@@ -174,6 +176,7 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
       this.#adopt(found);
       inOrder([(next) => this.#firstSegment(next), (next) => reserveCleanMarker(this.#context, next)], (failed) => {
         if (failed === undefined && this.#phase === 'read-only') this.#phase = 'idle';
+        if (failed === undefined) this.#context.disk.prioritize?.(this.#context.directory);
         done(failed);
       });
     });
@@ -255,7 +258,7 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     this.#writeOffset = used;
     // The sync time is measured from here, because a write that bypasses the page cache already waits for the device.
     this.#syncBegan = this.#context.host.monotonicMs();
-    this.#context.disk.write(segment.file, used, this.#chunks, this.#written);
+    this.#context.disk.write(segment.file, used, this.#chunks, this.#written, true);
   }
 
   readonly #written = (written: number | Failure): void => {
@@ -271,10 +274,10 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     // A short write is not an error. The next write either continues or reports the cause.
     if (written === 0) return this.#fail(stuckWrite(this.#writeOffset));
     this.#writeOffset += written;
-    disk.write(file, this.#writeOffset, this.#chunks, this.#written);
+    disk.write(file, this.#writeOffset, this.#chunks, this.#written, true);
   };
 
-  readonly #synced = (failed?: Failure): void => {
+  readonly #synced = (failed?: Failure, waitedMs = 0): void => {
     if (this.#phase !== 'writing') return;
     if (failed !== undefined) return this.#fail(failed);
     invariant(this.#inFlight !== undefined, 'a sync completed although no batch was being written');
@@ -285,7 +288,7 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     this.#state.chain = encoded.hash;
     segment.used += encoded.bytes;
     this.#source.apply(encoded, location);
-    this.#count(encoded);
+    this.#count(encoded, Math.max(0, this.#context.host.monotonicMs() - this.#syncBegan - waitedMs));
     this.#maintainSegments(segment);
     if (this.#counts.syncs === 1 || location.offset === headerBytes) this.#context.inventory?.recordProgress();
     this.#phase = 'idle';
@@ -296,9 +299,8 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     else this.#notifyIdle();
   };
 
-  #count(encoded: Encoded): void {
+  #count(encoded: Encoded, syncMs: number): void {
     const counts = this.#counts;
-    const syncMs = this.#context.host.monotonicMs() - this.#syncBegan;
     counts.syncs++;
     counts.bytes += encoded.bytes;
     counts.lastSyncMs = syncMs;

@@ -1,11 +1,9 @@
 import fs from 'node:fs';
 import { devNull } from 'node:os';
+import type { FileCalls, Finished } from './file-calls.ts';
 
 /** The size of the reserve: enough for the segments between two snapshots, and all other files that are written in that time. */
 const reserved = 16;
-
-/** A Node-style callback: `result` is valid if there is no `error`. Deno reports success as undefined, Node as null. */
-type Opened<T> = (error: NodeJS.ErrnoException | null, result: T) => void;
 
 /**
  * Keeps some file descriptors open as a reserve, so that the journal can always open its next segment. If clients have used up
@@ -26,25 +24,27 @@ export class DescriptorReserve {
     for (const descriptor of this.#spare.splice(0)) fs.closeSync(descriptor);
   }
 
-  open(path: string, flags: string, done: Opened<number>): void {
-    fs.open(path, flags, 0o600, (error, descriptor) =>
+  open(calls: FileCalls, path: string, flags: string, done: Finished<number>): void {
+    calls.run<number>({ name: 'open', args: [path, flags, 0o600] }, (error, descriptor) =>
       this.#retryWithReserve({ error, result: descriptor }, () => fs.openSync(path, flags, 0o600), done),
     );
   }
 
-  list(path: string, done: Opened<readonly string[]>): void {
-    fs.readdir(path, (error, names) => this.#retryWithReserve({ error, result: names }, () => fs.readdirSync(path), done));
+  list(calls: FileCalls, path: string, done: Finished<readonly string[]>): void {
+    calls.run<string[]>({ name: 'readdir', args: [path] }, (error, names) =>
+      this.#retryWithReserve({ error, result: names }, () => fs.readdirSync(path), done),
+    );
   }
 
-  close(descriptor: number): void {
-    fs.close(descriptor, () => this.#fill());
+  close(calls: FileCalls, descriptor: number): void {
+    calls.run({ name: 'close', args: [descriptor] }, () => this.#fill());
   }
 
   /**
    * Retries a call that failed for lack of descriptors, after releasing a reserved one. The retry is synchronous, so that no
    * client connection can take that descriptor first.
    */
-  #retryWithReserve<T>(first: { error: NodeJS.ErrnoException | null; result: T }, call: () => T, done: Opened<T>): void {
+  #retryWithReserve<T>(first: { error: NodeJS.ErrnoException | null; result: T }, call: () => T, done: Finished<T>): void {
     let { error, result } = first;
     while (error && (error.code === 'EMFILE' || error.code === 'ENFILE')) {
       const descriptor = this.#spare.pop();

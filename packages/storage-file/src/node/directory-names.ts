@@ -2,6 +2,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { directorySyncFlags, heldFilePauseMs, lacksDirectorySync } from '@quorate/interface/internal';
 import type { DescriptorReserve } from './descriptor-reserve.ts';
+import { inPool } from './file-calls.ts';
+import type { FileCalls } from './file-calls.ts';
 
 type Done = (error: NodeJS.ErrnoException | null) => void;
 
@@ -28,7 +30,7 @@ export class DirectoryNames {
       this.make(parent, (parentError) => {
         if (parentError) return done(parentError);
         // The caller syncs only the entry of the directory that it asked for, so the entry of the new parent is synced here.
-        this.sync(path.dirname(parent), (unsynced) => {
+        this.sync(inPool, path.dirname(parent), (unsynced) => {
           if (unsynced) return done(unsynced);
           fs.mkdir(directory, { mode: 0o700 }, (again) => done(again?.code === 'EEXIST' ? null : again));
         });
@@ -36,21 +38,21 @@ export class DirectoryNames {
     });
   }
 
-  sync(directory: string, done: Done, attempts = 1): void {
+  sync(calls: FileCalls, directory: string, done: Done, attempts = 1): void {
     const finish = (error: NodeJS.ErrnoException | null): void => {
       if (!lacksDirectorySync(error)) return done(error);
       this.#warnOnce(directory, String(error?.code));
       done(null);
     };
-    this.#descriptors.open(directory, directorySyncFlags(process.platform), (error, descriptor) => {
+    this.#descriptors.open(calls, directory, directorySyncFlags(process.platform), (error, descriptor) => {
       const pauseMs = error?.code === 'EBUSY' ? heldFilePauseMs(attempts) : undefined;
-      if (pauseMs !== undefined) return void setTimeout(() => this.sync(directory, done, attempts + 1), pauseMs);
+      if (pauseMs !== undefined) return void setTimeout(() => this.sync(calls, directory, done, attempts + 1), pauseMs);
       // An ordinary user has no write access to a parent such as C:\, which says nothing about the file system.
       if (process.platform === 'win32' && error?.code === 'EPERM' && !this.#isLocked(directory)) return done(null);
       // A directory that cannot even be opened as a file cannot be synced either.
       if (error) return finish(error);
-      fs.fsync(descriptor, (unsynced) => {
-        this.#descriptors.close(descriptor);
+      calls.run({ name: 'fsync', args: [descriptor] }, (unsynced) => {
+        this.#descriptors.close(calls, descriptor);
         finish(unsynced);
       });
     });

@@ -14,6 +14,15 @@ export function warnOfUnknown(given: object, known: readonly string[], path = ''
   }
 }
 
+/** Returns true if the caller has chosen a limit, which no other rule may then overrule. */
+export function hasSyncLimits(given: Partial<SyncLimits> | undefined): boolean {
+  return (Object.keys(defaultSyncLimits) as (keyof SyncLimits)[]).some((name) => isLimit(given?.[name]));
+}
+
+function isLimit(value: unknown): value is number {
+  return typeof value === 'number' && value >= 0;
+}
+
 /** Fills in the defaults. `undefined` and `null` count as absent, and an invalid limit is replaced by its default, with a warning. */
 export function resolveSyncLimits(given: Partial<SyncLimits> | undefined): SyncLimits {
   const limits = { ...defaultSyncLimits };
@@ -26,7 +35,7 @@ export function resolveSyncLimits(given: Partial<SyncLimits> | undefined): SyncL
   warnOfUnknown(given ?? {}, names, 'syncLimits.');
   for (const name of names) {
     const value: unknown = given?.[name] ?? limits[name];
-    if (typeof value === 'number' && value >= 0) limits[name] = value;
+    if (isLimit(value)) limits[name] = value;
     else warn(`syncLimits.${name}`, `which must be a number of 0 or more; the default of ${limits[name]} applies`);
   }
   return limits;

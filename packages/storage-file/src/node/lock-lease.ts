@@ -1,11 +1,12 @@
 import fs from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { setTimeout as pause } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import type { DescriptorReserve } from './descriptor-reserve.ts';
 import { diskFailure } from './disk-failures.ts';
+import { inPool } from './file-calls.ts';
+import type { FileCall, FileCalls } from './file-calls.ts';
 import { decodeHolder, encodeHolder } from './lock-holder.ts';
 import type { LockHolder } from './lock-holder.ts';
 
@@ -58,11 +59,13 @@ export function needsLease(directory: string, hasSocket: boolean): boolean {
 export interface LeaseOptions {
   readonly limits: LeaseLimits;
   readonly descriptors: DescriptorReserve;
+  /** Returns the place where a renewal runs. Default: the thread pool. */
+  readonly calls?: () => FileCalls;
 }
 
 /** Starts renewing the lease in the lock file `file`, which names `holder`. */
-export function openLease(file: string, holder: LockHolder, { limits, descriptors }: LeaseOptions): Lease {
-  const { renewEveryMs, validMs } = limits;
+export function openLease(file: string, holder: LockHolder, options: LeaseOptions): Lease {
+  const { renewEveryMs, validMs } = options.limits;
   let renewals = 0;
   let renewedAt = now();
   let isLost = false;
@@ -70,7 +73,7 @@ export function openLease(file: string, holder: LockHolder, { limits, descriptor
   const renew = async (): Promise<Failure | undefined> => {
     const beganAt = now();
     try {
-      isLost ||= !(await writeRenewal(file, { ...holder, renewals: ++renewals }, descriptors));
+      isLost ||= !(await writeRenewal(file, { ...holder, renewals: ++renewals }, options));
     } catch (error) {
       return diskFailure('renew', file, error as NodeJS.ErrnoException);
     } finally {
@@ -108,17 +111,20 @@ function msSince({ monotonicMs, wallMs }: Moment): number {
   return Math.max(performance.now() - monotonicMs, Date.now() - wallMs);
 }
 
-const read = promisify(fs.read);
-const write = promisify(fs.write);
-
 /**
  * Overwrites the renewal count in place, so that no process reads a partial line. Returns false if the file is gone or names
  * another holder.
  */
-async function writeRenewal(file: string, holder: LockHolder, descriptors: DescriptorReserve): Promise<boolean> {
+async function writeRenewal(file: string, holder: LockHolder, options: LeaseOptions): Promise<boolean> {
+  const { descriptors } = options;
+  const place = options.calls?.() ?? inPool;
+  // A directory with a lease is usually remote, so no step of a renewal may block the event loop.
+  const calls: FileCalls = { run: (call, done) => place.run({ ...call, isLong: true }, done) };
+  const run = (call: FileCall): Promise<number> =>
+    new Promise((resolve, reject) => calls.run<number>(call, (error, count) => (error ? reject(error) : resolve(count))));
   // The file is reopened each time, because only an open makes the client of a network file system revalidate its cache.
   const descriptor = await new Promise<number | undefined>((resolve, reject) => {
-    descriptors.open(file, 'r+', (error, opened) => {
+    descriptors.open(calls, file, 'r+', (error, opened) => {
       if (!error) resolve(opened);
       else if (error.code === 'ENOENT') resolve(undefined);
       else reject(error);
@@ -126,12 +132,13 @@ async function writeRenewal(file: string, holder: LockHolder, descriptors: Descr
   });
   if (descriptor === undefined) return false;
   try {
-    const { buffer, bytesRead } = await read(descriptor, Buffer.alloc(lineBytes), 0, lineBytes, 0);
+    const buffer = Buffer.alloc(lineBytes);
+    const bytesRead = await run({ name: 'read', args: [descriptor, buffer, 0, lineBytes, 0] });
     if (decodeHolder(buffer.toString('utf8', 0, bytesRead)).socketDir !== holder.socketDir) return false;
-    await write(descriptor, encodeHolder(holder), 0);
+    await run({ name: 'writev', args: [descriptor, [Buffer.from(encodeHolder(holder))], 0] });
     return true;
   } finally {
-    descriptors.close(descriptor);
+    descriptors.close(calls, descriptor);
   }
 }
 

@@ -11,22 +11,26 @@ import { DirectoryNames } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { DirectoryLock } from './directory-lock.ts';
 import { deniedAccess, diskFailure } from './disk-failures.ts';
-import { resolveSyncLimits, warnOfUnknown } from './disk-options.ts';
+import { hasSyncLimits, resolveSyncLimits, warnOfUnknown } from './disk-options.ts';
+import { inPool } from './file-calls.ts';
+import type { CallReport, FileCall, FileCalls, Finished } from './file-calls.ts';
 import { defaultLeaseLimits } from './lock-lease.ts';
 import type { Lease } from './lock-lease.ts';
+import { PriorityCalls } from './priority-calls.ts';
 import { callBack, whileValid } from './while-valid.ts';
 import { pageBytes } from '../format/batch-format.ts';
+import { LoopShare } from '../io/loop-share.ts';
 import { createSyncGauge } from '../io/sync-mode.ts';
 import type { SyncGauge, SyncLimits, SyncMode } from '../io/sync-mode.ts';
 import type { Done } from '../io/whole-file.ts';
 
 /** The options of {@link nodeDisk}. */
 export interface NodeDiskOptions {
-  /** The thresholds at which syncs move between the event loop and the thread pool. See `SyncLimits` for the defaults. */
+  /** The thresholds at which syncs move between the event loop and the journal's thread. See `SyncLimits` for the defaults. */
   readonly syncLimits?: Partial<SyncLimits>;
   /**
-   * Receives a warning if the disk cannot guarantee durability, for example because the file system cannot sync directories.
-   * Default: warnings are dropped.
+   * Receives a warning if the disk cannot guarantee durability, for example because the file system cannot sync directories, or if
+   * the journal's thread cannot start. Default: warnings are dropped.
    */
   readonly report?: (text: string) => void;
   /** Computes the CRC-32 of stored data, such as `nodeHost().crc32`. Default: that of `node:zlib`. */
@@ -34,20 +38,22 @@ export interface NodeDiskOptions {
 }
 
 /**
- * Writes and syncs above this size always run in the thread pool, and so do syncs of a file that has grown. Such syncs are left
- * out of the latency measurement.
+ * Writes and syncs above this size never run in the event loop. Such syncs are left out of the latency measurement, and so are
+ * those of a file that has grown.
  */
 const smallBytes = 524_288;
 
 /**
  * Creates a `Disk` for the local file system, using `node:fs`. Writes are positional and syncs use fdatasync. Both run
- * synchronously in the event loop while the disk is fast, and in the thread pool otherwise. An open, a rename or a removal that meets a file
- * which another program holds is repeated for five seconds.
+ * synchronously in the event loop while the disk is fast, and on another thread otherwise. The journal then has a thread of its own. An
+ * open, a rename or a removal that meets a file which another program holds is repeated for five seconds.
  */
 export function nodeDisk(options: NodeDiskOptions = {}): Disk {
   const { syncLimits, report = () => undefined, crc32 = zlib.crc32 } = options;
   warnOfUnknown(options, ['syncLimits', 'report', 'crc32']);
-  return new NodeDisk(resolveSyncLimits(syncLimits), report, crc32);
+  // A runtime that does not measure its idle time reports 0, so its loop counts as busy.
+  const share = hasSyncLimits(syncLimits) ? undefined : new LoopShare(() => performance.eventLoopUtilization().idle);
+  return new NodeDisk(resolveSyncLimits(syncLimits), share, report, crc32);
 }
 
 /**
@@ -58,7 +64,9 @@ interface OpenFile {
   readonly path: string;
   /** The lease on the file's directory, if that needs one. */
   readonly lease: Lease | undefined;
-  /** The number of calls in the thread pool: the descriptor is closed after the last of them. */
+  /** True if no write of the member depends on this file, whatever its folder. */
+  readonly isBackground: boolean;
+  /** The number of calls in flight: the descriptor is closed after the last of them. */
   pending: number;
   closing: boolean;
   unsyncedBytes: number;
@@ -66,17 +74,25 @@ interface OpenFile {
   /** True if the file's size has changed since the last sync, so that the next sync must also write metadata. */
   grown: boolean;
   direct: DirectFile | undefined;
-  /** The time that direct writes have waited for the device since the last sync. */
+  /** The time that writes have waited for the device since the last sync. */
   writingMs: number;
+  /** The time that those writes have waited for a thread, a CPU or the event loop. */
+  waitedMs: number;
+  /** The outcome of a sync that was made together with the last write, for the next call of `sync`. */
+  syncedAhead: CallReport['sync'];
 }
 
 type Written = (written: number | Failure) => void;
+type Synced = (failed?: Failure, waitedMs?: number) => void;
 
 class NodeDisk implements Disk {
   readonly crc32: Crc32;
   readonly #gauge: SyncGauge;
   readonly #files = new Map<number, OpenFile>();
   readonly #locks = new Map<string, DirectoryLock>();
+  /** By the name of the lock, so that a directory that hangs holds up no other. */
+  readonly #priorities = new Map<string, PriorityCalls>();
+  readonly #newPriority: () => PriorityCalls;
   readonly #descriptors = new DescriptorReserve();
   readonly #cpuWait = new CpuWait();
   readonly #retries = new HeldFileRetries((delayMs, run) => void setTimeout(run, delayMs));
@@ -84,9 +100,10 @@ class NodeDisk implements Disk {
   readonly #directBuffers: Uint8Array[] = [];
   #nextFile = 1;
 
-  constructor(limits: SyncLimits, report: (text: string) => void, crc32: Crc32) {
+  constructor(limits: SyncLimits, share: LoopShare | undefined, report: (text: string) => void, crc32: Crc32) {
     this.crc32 = crc32;
-    this.#gauge = createSyncGauge(limits, () => this.#cpuWait.sinceMarkMs(performance.now()));
+    this.#gauge = createSyncGauge(limits, () => this.#cpuWait.sinceMarkMs(performance.now()), share);
+    this.#newPriority = () => new PriorityCalls(this.#gauge, limits.stallMs, report);
     this.#names = new DirectoryNames(this.#descriptors, report, (name) => this.#locks.has(`${name}/lock`));
   }
 
@@ -94,13 +111,23 @@ class NodeDisk implements Disk {
     return this.#gauge.mode;
   }
 
+  prioritize(folder: string): void {
+    for (const [lock, calls] of this.#priorities) if (`${folder}/`.startsWith(`${folderOf(lock)}/`)) calls.folders.add(folder);
+  }
+
+  isQueued(folder: string): boolean {
+    return this.#priorityOf(folder)?.isQueued === true;
+  }
+
   open(name: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void): void {
     const denied = deniedAccess('open', name, mode === 'read' ? 'fs.read' : 'fs.write');
     if (denied !== undefined) return done(denied);
     const flags = mode === 'read' ? 'r' : mode === 'write' ? 'r+' : 'wx+';
     const lease = this.#lockOf(name)?.lease;
+    // The scrub opens files only to read them. On Windows its open file would keep a writer from replacing that file.
+    const isBackground = mode === 'read' && process.platform !== 'win32';
     const open = (settle: (file: number | Failure, isHeld?: boolean) => void): void =>
-      this.#descriptors.open(name, flags, (error, fd) => {
+      this.#descriptors.open(this.#callsFor({ path: name, isBackground }), name, flags, (error, fd) => {
         if (error) return settle(diskFailure('open', name, error), mayBeHeld(error, process.platform));
         const { size } = fs.fstatSync(fd);
         const file = this.#nextFile++;
@@ -108,6 +135,7 @@ class NodeDisk implements Disk {
           fd,
           path: name,
           lease,
+          isBackground,
           pending: 0,
           closing: false,
           unsyncedBytes: 0,
@@ -115,15 +143,18 @@ class NodeDisk implements Disk {
           grown: mode === 'create',
           direct: undefined,
           writingMs: 0,
+          waitedMs: 0,
+          syncedAhead: undefined,
         });
         settle(file);
       });
     this.#retries.run([name], mode === 'create' ? (settle) => whileValid(lease, () => open(settle), settle) : open, done);
   }
 
-  write(file: number, offset: number, chunks: readonly Uint8Array[], done: Written): void {
+  write(file: number, offset: number, chunks: readonly Uint8Array[], done: Written, syncFollows = false): void {
     const open = this.#file(file);
-    if (open.lease?.isValid() === false) return whileValid(open.lease, () => this.write(file, offset, chunks, done), done);
+    if (open.lease?.isValid() === false)
+      return whileValid(open.lease, () => this.write(file, offset, chunks, done, syncFollows), done);
     let bytes = 0;
     for (const chunk of chunks) bytes += chunk.length;
     open.unsyncedBytes += bytes;
@@ -137,22 +168,28 @@ class NodeDisk implements Disk {
     const headBytes = bypass === undefined ? 0 : offset % pageBytes;
     const began = performance.now();
     if (bypass !== undefined) this.#cpuWait.mark(began);
-    const finish = (error: NodeJS.ErrnoException | null, count: number): void => {
+    const finish: Finished<number> = (error, count, report) => {
       this.#settle(open);
       const written = error ? 0 : Math.max(0, count - headBytes);
       if (written < bytes) direct?.forget();
-      if (bypass !== undefined) open.writingMs += performance.now() - began;
+      if (report !== undefined) {
+        open.writingMs += report.diskMs;
+        open.waitedMs += performance.now() - began - report.diskMs;
+      } else if (bypass !== undefined) open.writingMs += performance.now() - began;
+      if (!open.syncedAhead?.error) open.syncedAhead = report?.sync;
       bypass?.written();
       if (!error) return done(written);
       if (error.code !== 'EINVAL' || bypass === undefined || open.closing) return done(diskFailure('write', open.path, error));
       // EINVAL means that the device needs a larger alignment than a page, so this file falls back to the page cache.
       this.bypassCache(file, false);
-      this.write(file, offset, chunks, done);
+      this.write(file, offset, chunks, done, syncFollows);
     };
     const isInline = this.#gauge.mode === 'inline' && bytes <= smallBytes && (bypass === undefined || !open.grown);
     open.pending++;
-    if (isInline) writeInline(bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes, finish);
-    else fs.writev(bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes, finish);
+    if (isInline) return writeInline(bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes, finish);
+    const args = [bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes];
+    const thenSync = syncFollows ? open.fd : undefined;
+    this.#callsFor(open).run({ name: 'writev', args, isLong: bytes > smallBytes, thenSync }, finish);
   }
 
   bypassCache(file: number, isWanted: boolean): void {
@@ -174,17 +211,21 @@ class NodeDisk implements Disk {
     const bytes = buffer.length;
     open.pending++;
     let held = 0;
+    const isLong = bytes > smallBytes;
     const next = (): void =>
-      fs.read(open.fd, buffer, held, bytes - held, offset + held, (error, count) => {
-        if (!error && count > 0 && held + count < bytes) {
+      this.#callsFor(open).run<number>(
+        { name: 'read', args: [open.fd, buffer, held, bytes - held, offset + held], isLong },
+        (error, count) => {
+          if (!error && count > 0 && held + count < bytes) {
+            held += count;
+            return next();
+          }
+          this.#settle(open);
+          if (error) return done(diskFailure('read', open.path, error));
           held += count;
-          return next();
-        }
-        this.#settle(open);
-        if (error) return done(diskFailure('read', open.path, error));
-        held += count;
-        done(held === bytes ? buffer : buffer.subarray(0, held));
-      });
+          done(held === bytes ? buffer : buffer.subarray(0, held));
+        },
+      );
     next();
   }
 
@@ -197,40 +238,47 @@ class NodeDisk implements Disk {
     });
   }
 
-  sync(file: number, done: Done): void {
+  sync(file: number, done: Synced): void {
     const open = this.#file(file);
     const bytes = open.unsyncedBytes;
     const small = !open.grown && bytes <= smallBytes;
     open.unsyncedBytes = 0;
     open.grown = false;
     // The time of direct writes counts as sync time, because they already wait for the device.
-    const began = performance.now() - open.writingMs;
-    if (open.writingMs === 0) this.#cpuWait.mark(began);
-    open.writingMs = 0;
+    const { writingMs, waitedMs, syncedAhead } = open;
+    const began = performance.now() - writingMs;
+    if (writingMs === 0) this.#cpuWait.mark(began);
+    open.writingMs = open.waitedMs = 0;
+    open.syncedAhead = undefined;
+    const finish = (error: NodeJS.ErrnoException | null, netMs?: number): void => {
+      if (error) return done(diskFailure('fdatasync', open.path, error));
+      const now = performance.now();
+      let diskMs = netMs ?? now - began;
+      if (small) diskMs = this.#gauge.record(diskMs, now, bytes, netMs !== undefined);
+      whileValid(open.lease, () => done(undefined, waitedMs + (now - began - diskMs)), done);
+    };
+    if (syncedAhead !== undefined) return finish(syncedAhead.error, writingMs);
     if (small && this.#gauge.mode === 'inline') {
       try {
         fs.fdatasyncSync(open.fd);
       } catch (error) {
-        return done(diskFailure('fdatasync', open.path, error as NodeJS.ErrnoException));
+        return finish(error as NodeJS.ErrnoException);
       }
-      const now = performance.now();
-      this.#gauge.record(now - began, now, bytes);
-      return whileValid(open.lease, done, done);
+      return finish(null);
     }
     open.pending++;
-    fs.fdatasync(open.fd, (error) => {
+    this.#callsFor(open).run({ name: 'fdatasync', args: [open.fd], isLong: bytes > smallBytes }, (error, _, report) => {
       this.#settle(open);
-      if (error) return done(diskFailure('fdatasync', open.path, error));
-      const now = performance.now();
-      if (small) this.#gauge.record(now - began, now, bytes);
-      whileValid(open.lease, done, done);
+      finish(error, report && writingMs + report.diskMs);
     });
   }
 
   syncDirectory(name: string, done: Done): void {
     const denied = deniedAccess('sync', name, 'fs.read');
     if (denied !== undefined) return done(denied);
-    this.#names.sync(name, (error) => done(error ? diskFailure(error.syscall ?? 'fsync', name, error) : undefined));
+    this.#names.sync(this.#priorityOf(name) ?? inPool, name, (error) =>
+      done(error ? diskFailure(error.syscall ?? 'fsync', name, error) : undefined),
+    );
   }
 
   truncate(file: number, bytes: number, done: Done): void {
@@ -239,17 +287,20 @@ class NodeDisk implements Disk {
     open.pending++;
     const finish: Done = (failed) => {
       this.#settle(open);
+      if (!open.syncedAhead?.error) open.syncedAhead = undefined;
       done(failed);
     };
     const truncate = (): void =>
-      fs.ftruncate(open.fd, bytes, (error) => finish(error ? diskFailure('truncate', open.path, error) : undefined));
+      this.#callsFor(open).run({ name: 'ftruncate', args: [open.fd, bytes] }, (error) =>
+        finish(error ? diskFailure('truncate', open.path, error) : undefined),
+      );
     whileValid(open.lease, truncate, finish);
   }
 
   size(file: number, done: (bytes: number | Failure) => void): void {
     const open = this.#file(file);
     open.pending++;
-    fs.fstat(open.fd, (error, stats) => {
+    this.#callsFor(open).run<{ size: number }>({ name: 'fstat', args: [open.fd] }, (error, stats) => {
       this.#settle(open);
       done(error ? diskFailure('stat', open.path, error) : stats.size);
     });
@@ -261,15 +312,15 @@ class NodeDisk implements Disk {
     this.bypassCache(file, false);
     this.#files.delete(file);
     open.closing = true;
-    if (open.pending === 0) this.#descriptors.close(open.fd);
+    if (open.pending === 0) this.#descriptors.close(this.#callsFor(open), open.fd);
   }
 
   rename(from: string, to: string, done: Done): void {
-    this.#change('rename', [from, to], (finish) => fs.rename(from, to, finish), done);
+    this.#change('rename', [from, to], 'rename', done);
   }
 
   remove(name: string, done: Done): void {
-    this.#change('remove', [name], (finish) => fs.unlink(name, finish), done);
+    this.#change('remove', [name], 'unlink', done);
   }
 
   freeBytes(name: string): number | undefined {
@@ -285,12 +336,16 @@ class NodeDisk implements Disk {
   list(name: string, done: (names: readonly string[] | Failure) => void): void {
     const denied = deniedAccess('list', name, 'fs.read');
     if (denied !== undefined) return done(denied);
-    this.#descriptors.list(name, (error, names) => done(error ? diskFailure('list', name, error) : names));
+    this.#descriptors.list(this.#priorityOf(name) ?? inPool, name, (error, names) =>
+      done(error ? diskFailure('list', name, error) : names),
+    );
   }
 
   makeDirectory(name: string, done: Done): void {
     const denied = deniedAccess('create directory', name, 'fs.write') ?? deniedAccess('stat', name, 'fs.read');
     if (denied !== undefined) return done(denied);
+    // A folder that is in use exists.
+    if (this.#priorityOf(name) !== undefined) return done();
     this.#names.make(name, (error) => {
       if (error) return done(diskFailure('create directory', name, error));
       fs.stat(name, (statError, stats) => {
@@ -306,7 +361,7 @@ class NodeDisk implements Disk {
   }
 
   removeDirectory(name: string, done: Done): void {
-    this.#change('remove directory', [name], (finish) => fs.rmdir(name, finish), done);
+    this.#change('remove directory', [name], 'rmdir', done);
   }
 
   lock(name: string, done: Done): void {
@@ -328,36 +383,38 @@ class NodeDisk implements Disk {
       const result = guarded(() => lock?.release());
       done(isFailure(result) ? result : undefined);
     };
+    const calls = this.#priorities.get(name);
     // The socket stays open between the attempts, so that no other process takes the lock file over. `release` reports any other error.
-    this.#retries.run(
-      this.#retries.guardedBy(name),
-      (settle) => settle(undefined, guarded(() => lock?.removeFile()) === false),
-      release,
-    );
+    const removeFile = (): void =>
+      this.#retries.run(
+        this.#retries.guardedBy(name),
+        (settle) => settle(undefined, guarded(() => lock?.removeFile()) === false),
+        release,
+      );
+    this.#priorities.delete(name);
+    if (calls === undefined) removeFile();
+    else calls.end(removeFile);
   }
 
   /** Changes a name. Each attempt checks the lease, because another process may take the directory while a file is held. */
-  #change(
-    operation: string,
-    paths: readonly [string, ...string[]],
-    call: (finish: fs.NoParamCallback) => void,
-    done: Done,
-  ): void {
+  #change(operation: string, paths: readonly [string, ...string[]], call: FileCall['name'], done: Done): void {
     const [name] = paths;
     const lease = this.#lockOf(name)?.lease;
     const attempt = (settle: (failed?: Failure, isHeld?: boolean) => void): void => {
       const finish: fs.NoParamCallback = (error) =>
         settle(error ? diskFailure(operation, paths.join(' to '), error) : undefined, mayBeHeld(error, process.platform));
-      whileValid(lease, () => call(finish), settle);
+      whileValid(lease, () => this.#callsFor({ path: name }).run({ name: call, args: paths }, finish), settle);
     };
     this.#retries.run(paths, attempt, done);
   }
 
   async #lock(name: string): Promise<Failure | undefined> {
     try {
-      const lock = await lockDirectory(name, { limits: defaultLeaseLimits, descriptors: this.#descriptors });
+      const calls = (): FileCalls => this.#callsFor({ path: name });
+      const lock = await lockDirectory(name, { limits: defaultLeaseLimits, descriptors: this.#descriptors, calls });
       if (isFailure(lock)) return lock;
       this.#locks.set(name, lock);
+      this.#priorities.set(name, this.#newPriority());
       this.#descriptors.begin();
       this.#cpuWait.begin();
       return undefined;
@@ -371,6 +428,15 @@ class NodeDisk implements Disk {
     return undefined;
   }
 
+  #priorityOf(folder: string): PriorityCalls | undefined {
+    for (const calls of this.#priorities.values()) if (calls.folders.has(folder)) return calls;
+    return undefined;
+  }
+
+  #callsFor({ path, isBackground = false }: { readonly path: string; readonly isBackground?: boolean }): FileCalls {
+    return (isBackground ? undefined : this.#priorityOf(folderOf(path))) ?? inPool;
+  }
+
   #file(file: number): OpenFile {
     const open = this.#files.get(file);
     invariant(open !== undefined, 'the file is not open');
@@ -379,8 +445,12 @@ class NodeDisk implements Disk {
 
   #settle(open: OpenFile): void {
     open.pending--;
-    if (open.closing && open.pending === 0) this.#descriptors.close(open.fd);
+    if (open.closing && open.pending === 0) this.#descriptors.close(this.#callsFor(open), open.fd);
   }
+}
+
+function folderOf(path: string): string {
+  return path.slice(0, path.lastIndexOf('/'));
 }
 
 /** Works like `fs.writev`, but blocks the event loop. */

@@ -38,12 +38,13 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
           done(file);
         },
       ),
-    write(file, offset, chunks, done) {
-      disk.write(file, offset, chunks, (result) => {
+    write(file, offset, chunks, done, syncFollows) {
+      const written = (result: number | Failure): void => {
         if (!isFailure(result)) reserve.noteWritten(result);
         if (!isFailure(result) || result.code !== 'E_DISK_FULL') done(result);
         else repeat((next) => (open.has(file) ? disk.write(file, offset, chunks, next) : done(result)), done);
-      });
+      };
+      disk.write(file, offset, chunks, written, syncFollows);
     },
     close(file) {
       open.delete(file);
@@ -61,6 +62,8 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
     list: (path, done) => disk.list(path, done),
     unlock: (path, done) => disk.unlock(path, done),
     ...(disk.freeBytes && { freeBytes: disk.freeBytes.bind(disk) }),
+    ...(disk.prioritize && { prioritize: disk.prioritize.bind(disk) }),
+    ...(disk.isQueued && { isQueued: disk.isQueued.bind(disk) }),
     ...(disk.bypassCache && { bypassCache: disk.bypassCache.bind(disk) }),
     ...(disk.readInto && { readInto: disk.readInto.bind(disk) }),
     ...(disk.readUncached && { readUncached: disk.readUncached.bind(disk) }),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { LoopShare } from '../../src/io/loop-share.ts';
 import { createSyncGauge, defaultSyncLimits } from '../../src/io/sync-mode.ts';
 import type { SyncGauge } from '../../src/io/sync-mode.ts';
 
@@ -55,6 +56,11 @@ describe('where syncs run', () => {
     expect(gauge.mode).toBe('pool');
     for (let i = 0; i < 64; i++) gauge.record(80.5, 60_000 + 100 * i);
     expect(gauge.mode).toBe('inline');
+  });
+
+  it('takes the wait for a CPU off a duration only once', () => {
+    const gauge = createSyncGauge(defaultSyncLimits, () => 30);
+    expect([gauge.record(40, 40), gauge.record(40, 80, 0, true)]).toEqual([10, 40]);
   });
 
   it('leaves the loop when syncs are slow on average', () => {
@@ -135,5 +141,47 @@ describe('where syncs run', () => {
     syncs(1, 30);
     syncs(5_000, 20);
     expect(gauge.mode).toBe('pool');
+  });
+});
+
+/** Returns a function that runs cycles of one sync, other work and idleness for a time, and returns the modes that it has seen. */
+function sharedLoop(): (forMs: number, cycle: { syncMs: number; otherMs: number; idleMs?: number; bytes?: number }) => string {
+  let nowMs = 0;
+  let totalIdleMs = 0;
+  const gauge = createSyncGauge(defaultSyncLimits, () => 0, new LoopShare(() => totalIdleMs));
+  return (forMs, { syncMs, otherMs, idleMs = 0, bytes }) => {
+    const modes = [gauge.mode];
+    for (const untilMs = nowMs + forMs; nowMs < untilMs;) {
+      totalIdleMs += idleMs + (gauge.mode === 'pool' ? syncMs : 0);
+      gauge.record(syncMs, (nowMs += syncMs + otherMs + idleMs), bytes);
+      if (gauge.mode !== modes.at(-1)) modes.push(gauge.mode);
+    }
+    return modes.join();
+  };
+}
+
+describe('syncs below slowMs', () => {
+  it.each([
+    ['leave a busy loop', { syncMs: 1.5, otherMs: 2 }, 'inline,pool'],
+    ['leave a busy loop for good, although they are below fastMs', { syncMs: 0.8, otherMs: 2 }, 'inline,pool'],
+    ['stay in a loop that does little else', { syncMs: 1.5, otherMs: 0.2 }, 'inline'],
+    ['stay in a loop that is mostly idle', { syncMs: 1.5, otherMs: 1, idleMs: 10 }, 'inline'],
+    ['stay in a busy loop if they are rare', { syncMs: 1.5, otherMs: 40 }, 'inline'],
+    ['stay in a busy loop if the disk is fast', { syncMs: 0.3, otherMs: 1 }, 'inline'],
+    ['stay in a busy loop if only their size makes them slow', { syncMs: 1.2, otherMs: 2, bytes: 400_000 }, 'inline'],
+  ])('%s', (_, cycle, modes) => {
+    expect(sharedLoop()(3000, cycle)).toBe(modes);
+  });
+
+  it('stay in a busy loop during a short slowdown', () => {
+    const run = sharedLoop();
+    expect([run(100, { syncMs: 1.5, otherMs: 2 }), run(1000, { syncMs: 0.3, otherMs: 2 })]).toEqual(['inline', 'inline']);
+  });
+
+  it('leave the loop when the disk slows down, and return once the other work has ended', () => {
+    const run = sharedLoop();
+    expect(run(2000, { syncMs: 0.3, otherMs: 2 })).toBe('inline');
+    expect(run(600, { syncMs: 0.8, otherMs: 2 })).toBe('inline,pool');
+    expect(run(2000, { syncMs: 0.8, otherMs: 0.1 })).toBe('pool,inline');
   });
 });

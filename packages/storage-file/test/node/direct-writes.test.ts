@@ -8,6 +8,7 @@ import type { Disk, Failure } from '@quorate/interface';
 import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
 import { createFileSnapshots } from '../../src/snapshots/file-snapshots.ts';
 import { fileStorage, nodeDisk } from '../../src/index.ts';
+import { localThreads } from '../fixtures/local-threads.ts';
 import { nodeHost as host } from '../fixtures/node-host.ts';
 
 const page = 4096;
@@ -129,6 +130,8 @@ describe.runIf(isOffered)('writes that bypass the cache', () => {
     const isHere = (link: string) => fs.existsSync(link) && fs.readlinkSync(link).startsWith(fs.realpathSync(root));
     const descriptors = () =>
       fs.readdirSync('/proc/self/fd').filter((fd) => isHere(`/proc/self/fd/${fd}`) && isDirect(Number(fd))).length;
+    // A slow disk moves the writes to the journal's thread.
+    localThreads();
     const storage = fileStorage({ directory: root, disk: nodeDisk(), host, segmentBytes: 65_536 });
     await ask((done) => storage.open(sampleIdentity, done));
     await ask((done) => storage.journal.open(done));
@@ -165,7 +168,7 @@ describe.runIf(isOffered)('writes that bypass the cache', () => {
 it('the reported time of a sync includes the write before it, which may wait for the device', async () => {
   let nowMs = 0;
   const heard: number[] = [];
-  const disk = nodeDisk();
+  const disk = nodeDisk({ syncLimits: places['in the event loop'] });
   const write = disk.write.bind(disk);
   disk.write = (...given) => {
     nowMs += 7;

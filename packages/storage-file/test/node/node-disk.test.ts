@@ -8,6 +8,7 @@ import { sampleEntries as entries, sampleIdentity as expected, sampleMeta } from
 import { fileStorage, nodeDisk } from '../../src/index.ts';
 import type { NodeDiskOptions } from '../../src/index.ts';
 import { nodeHost as host } from '../fixtures/node-host.ts';
+import { localThreads } from '../fixtures/local-threads.ts';
 import { WatchedCalls } from '../fixtures/watched-calls.ts';
 
 let root = '';
@@ -106,10 +107,11 @@ async function runAndCutPower(
 
 describe.each([
   ['inline', { syncLimits: { stallMs: Number.POSITIVE_INFINITY, slowMs: Number.POSITIVE_INFINITY } }, /./u],
-  // Calls that do not run in the pool behave as in the case above.
-  ['in the pool', { syncLimits: { stallMs: 0, fastMs: 0 } }, /^(?:writev|fdatasync|fsync)$/u],
+  // The other calls behave as in the case above.
+  ['on the thread', { syncLimits: { stallMs: 0, fastMs: 0 } }, /^(?:write|fdatasync|fsync)/u],
 ] as const)('with syncs %s', (_name, options, failing) => {
   it('never reports data as durable that a power failure loses, whichever system call fails', { tags: 'large' }, async () => {
+    localThreads();
     const whole = await runAndCutPower(options, 0);
     expect(whole.found).toEqual(whole.acknowledged);
     expect(whole.acknowledged).toEqual({ incarnation: 1, peer: true, last: sizes.length, snapshot: true });

@@ -35,14 +35,14 @@ row(
   },
 );
 
-test('the others replace a leader that hangs in a sync on its event loop, and it uses the thread pool afterwards', async () => {
+test('the others replace a leader that hangs in a sync on its event loop, and it syncs on another thread afterwards', async () => {
   const options = { size: 3, nodeFlags: [preload('hanging-disk', {})] };
   const { cluster } = await started({ subject: kv, protocol: 'raft' }, options, ['--election-timeout=400']);
   const position = await cluster.leader();
   const [leader, other] = [cluster.members[position], cluster.members[(position + 1) % 3]];
   const marker = (name: string) => `${leader.plan.directory}.${name}`;
   writeFileSync(marker('blocks'), '');
-  // A slow disk may have moved the syncs to the thread pool, from which they return after some writes.
+  // A slow disk may have moved the syncs to the journal's thread, from which they return after some writes.
   const writing = (async () => {
     while (existsSync(marker('blocks'))) await kv.write(leader, small('during')).catch(() => undefined);
   })();

@@ -63,7 +63,7 @@ function figuresOf(before, after, count, seconds) {
     'kB allocated each': used('allocatedBytes') / 1000 / count,
     'full collections': used('fullCollections'),
     'syncs each': syncs / count,
-    '% of the syncs in the thread pool': (100 * used('poolSyncs')) / Math.max(syncs, 1),
+    '% of the syncs on other threads': (100 * used('poolSyncs')) / Math.max(syncs, 1),
   };
 }
 

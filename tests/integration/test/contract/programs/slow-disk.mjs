@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import process from 'node:process';
+import { preloadInThreads } from './preload-in-threads.mjs';
 
 const directory = process.argv[process.argv.indexOf('--data-dir') + 1];
 const isSlow = () => fs.existsSync(`${directory}.slow`);
@@ -16,4 +17,5 @@ fs.open = (path, flags, ...rest) =>
   flags === 'wx+' && path.endsWith('.partial') && fs.existsSync(`${directory}.no-snapshots`)
     ? setImmediate(() => rest.at(-1)(Object.assign(new Error('EACCES: permission denied, open'), { code: 'EACCES' })))
     : open(path, flags, ...rest);
+preloadInThreads(import.meta.url);
 syncBuiltinESMExports();

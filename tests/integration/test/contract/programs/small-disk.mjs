@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import process from 'node:process';
+import { preloadInThreads } from './preload-in-threads.mjs';
 
 const directory = process.argv[process.argv.indexOf('--data-dir') + 1];
 const capacity = () => Number(fs.readFileSync(`${directory}.capacity`, 'utf8'));
@@ -41,4 +42,5 @@ fs.writeSync = (fd, chunk, ...rest) => {
 };
 fs.statfsSync = (path) =>
   Object.assign(statfsSync(path), { bsize: 1, blocks: capacity(), bfree: freeBytes(), bavail: freeBytes() });
+preloadInThreads(import.meta.url);
 syncBuiltinESMExports();

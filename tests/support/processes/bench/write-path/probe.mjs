@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { GCProfiler, getHeapStatistics } from 'node:v8';
+import { Worker } from 'node:worker_threads';
 
 const counters = { inlineSyncs: 0, poolSyncs: 0, fullCollections: 0, allocatedBytes: 0 };
 
@@ -11,6 +12,13 @@ for (const [name, counter] of Object.entries({ fdatasyncSync: 'inlineSyncs', fda
   const original = fs[name];
   fs[name] = (fd, done) => (counters[counter]++, original(fd, done));
 }
+
+// The journal's thread has its own `node:fs`, so its syncs are counted as they are handed over.
+const postMessage = Reflect.get(Worker.prototype, 'postMessage');
+Worker.prototype.postMessage = function (job, ...rest) {
+  if (job?.name === 'fdatasync' || job?.thenSync !== undefined) counters.poolSyncs++;
+  postMessage.call(this, job, ...rest);
+};
 
 let profiler = new GCProfiler();
 let usedBytes = getHeapStatistics().used_heap_size;

@@ -1,0 +1,129 @@
+import { Worker } from 'node:worker_threads';
+import { at } from '@quorate/interface';
+import type { CallReport, FileCall, FileCalls, Finished } from './file-calls.ts';
+import { journalThreadSource } from './journal-thread-source.ts';
+
+/** A larger write is cut short, and its caller continues it. Only the pages of a buffer that were used take memory. */
+const bufferBytes = 8_388_608;
+
+/** A growable buffer gets its own memory mapping, so it is page-aligned, as O_DIRECT requires. The ES2023 types lack the option. */
+const GrowableBuffer = SharedArrayBuffer as new (bytes: number, options: { maxByteLength: number }) => SharedArrayBuffer;
+
+interface Job {
+  readonly call: FileCall;
+  readonly done: Finished<unknown>;
+  /** The copy of a write's data that the thread reads. */
+  buffer?: Uint8Array;
+}
+
+interface Answer extends CallReport {
+  readonly error: NodeJS.ErrnoException | null;
+  readonly result: unknown;
+}
+
+/**
+ * Runs calls one after another on a worker thread, which starts with the first of them. The thread keeps the process alive only while
+ * it has calls. They are handed over only once it is ready, so `fallback` never gets a call that the thread may have begun.
+ */
+export class JournalThread implements FileCalls {
+  readonly #fallback: FileCalls;
+  readonly #report: (text: string) => void;
+  /** The unanswered calls, oldest first. Each caller waits for its answer, which bounds their number. */
+  readonly #jobs: Job[] = [];
+  readonly #spareBuffers: Uint8Array[] = [];
+  #worker: Worker | undefined;
+  #isReady = false;
+  /** Deno's descriptors may belong to one thread, and a worker would escape Node's permission model. */
+  #isUsable = !('Deno' in globalThis) && (process as Partial<NodeJS.Process>).permission === undefined;
+  #ended: (() => void) | undefined;
+
+  constructor(fallback: FileCalls, report: (text: string) => void) {
+    this.#fallback = fallback;
+    this.#report = report;
+  }
+
+  run<Result>(call: FileCall, done: Finished<Result>): void {
+    if (!this.#isUsable) return this.#fallback.run(call, done);
+    const job = { call, done: done as Finished<unknown> };
+    this.#jobs.push(job);
+    if (this.#worker === undefined) return this.#start();
+    this.#worker.ref();
+    if (this.#isReady) this.#send(job);
+  }
+
+  /** Completes once the thread has finished its calls and exited. Later calls go to the fallback. */
+  end(done: () => void): void {
+    this.#isUsable = false;
+    if (this.#worker === undefined) return done();
+    this.#ended = done;
+    this.#worker.ref();
+    if (this.#isReady) this.#post(null);
+  }
+
+  #start(): void {
+    let cause = 'it has exited';
+    try {
+      // The application's flags and preloaded modules stay out of the thread. Files that it has opened must outlive it.
+      this.#worker = new Worker(journalThreadSource, { eval: true, execArgv: [], env: {}, trackUnmanagedFds: false });
+    } catch (error) {
+      return this.#exited((error as Error).message);
+    }
+    this.#worker.on('message', (answer: Answer | 'ready') => (answer === 'ready' ? this.#begin() : this.#answered(answer)));
+    this.#worker.on('error', (error: Error) => (cause = error.message));
+    this.#worker.on('exit', () => this.#exited(cause));
+  }
+
+  #begin(): void {
+    this.#isReady = true;
+    for (const job of this.#jobs) this.#send(job);
+    if (this.#ended !== undefined) this.#post(null);
+  }
+
+  #send(job: Job): void {
+    const { name, args, thenSync } = job.call;
+    if (name === 'read') return this.#post({ name, args: [args[0], args[3], args[4]] });
+    if (name !== 'writev') return this.#post({ name, args });
+    const [fd, chunks, position] = args as [number, readonly Uint8Array[], number];
+    job.buffer =
+      this.#spareBuffers.pop() ?? new Uint8Array(new GrowableBuffer(bufferBytes, { maxByteLength: bufferBytes }), 0, bufferBytes);
+    let bytes = 0;
+    for (const chunk of chunks) {
+      const part = chunk.length <= bufferBytes - bytes ? chunk : chunk.subarray(0, bufferBytes - bytes);
+      job.buffer.set(part, bytes);
+      bytes += part.length;
+    }
+    this.#post({ name, args: [fd, bytes, position, job.buffer.buffer], thenSync: bytes < bufferBytes ? thenSync : undefined });
+  }
+
+  #post(message: object | null): void {
+    this.#worker?.postMessage(message, []);
+  }
+
+  #answered(answer: Answer): void {
+    const { call, done, buffer } = at(this.#jobs.splice(0, 1), 0);
+    if (buffer !== undefined) this.#spareBuffers.push(buffer);
+    if (this.#jobs.length === 0 && this.#ended === undefined) this.#worker?.unref();
+    const { error, result } = answer;
+    if (!(result instanceof Uint8Array)) return done(error, result, answer);
+    const [, target, offset] = call.args as [number, Uint8Array, number];
+    target.set(result, offset);
+    done(null, result.length, answer);
+  }
+
+  /** The calls of a thread that has died fail, because a sync that is repeated may succeed although the first has lost data. */
+  #exited(cause: string): void {
+    const hadBegun = this.#isReady;
+    this.#worker = undefined;
+    this.#isReady = false;
+    if (!hadBegun) {
+      this.#isUsable = false;
+      this.#report(`the journal's thread could not start (${cause}), so writes may wait for other jobs in Node's thread pool`);
+    }
+    const error = new Error(`no answer from the journal's thread: ${cause}`);
+    for (const { call, done } of this.#jobs.splice(0)) {
+      if (hadBegun) done(error, undefined);
+      else this.#fallback.run(call, done);
+    }
+    this.#ended?.();
+  }
+}
