@@ -16,6 +16,11 @@ describe.each(protocolNames)('every injected bug under %s', (protocol) => {
   });
 });
 
+test('every injected bug has seeds to search, and an invariant to violate', () => {
+  const hopeless = injectedBugs.filter(({ seeds, invariants }) => seeds.length === 0 || invariants?.length === 0);
+  expect(hopeless.map(({ name }) => name)).toEqual([]);
+});
+
 test('a search tries the given seeds in order, and ends only at the invariants of its bug, if the bug names any', () => {
   const raft = protocolNamed('raft') ?? expect.unreachable();
   const { invariants: _own, ...bug } = { ...(injectedBugs.find(isQuickBug) ?? expect.unreachable()), seeds: [7, 3] };
