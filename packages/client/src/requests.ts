@@ -12,7 +12,7 @@ export function commandsMessage(
   session: { readonly id: number; readonly lowestUnanswered: number },
   time: { readonly nowMs: number; readonly minMs: number },
 ): ClientCommands {
-  return {
+  const message: ClientCommands = {
     kind: 'client-commands',
     session: session.id,
     first: run.first,
@@ -20,6 +20,10 @@ export function commandsMessage(
     deadlineMs: timeLeft(run.operations, time),
     lengths: run.operations.map(({ body }) => body.length),
   };
+  // A command whose caller has given up is sent only to fill its place in the session, so it must not be dropped again.
+  if (run.operations.some(({ done }) => done === undefined)) return message;
+  const slackMs = message.deadlineMs - timeLeft(run.operations, { nowMs: time.nowMs, minMs: 0 });
+  return slackMs > 0 ? { ...message, slackMs } : message;
 }
 
 /** Builds the message for a batch of reads. */

@@ -6,7 +6,7 @@ import {
   type MessageCodec,
   type RuntimeMessage,
 } from '@quorate/interface';
-import { readRuntimeHead, writeRuntimeHead, type RuntimeHead } from './generated/runtime.ts';
+import { readRuntimeHead, writeRuntimeHead, type ClientCommandsHead, type RuntimeHead } from './generated/runtime.ts';
 import { decodeWith } from './message-type.ts';
 import { encodeWith } from './protobuf-writer.ts';
 
@@ -31,14 +31,19 @@ function headOf(message: RuntimeMessage): RuntimeHead {
     case 'progress':
       return { ...message, hasSlowDisk: message.hasSlowDisk === true };
     case 'forward':
-      return { ...message, hearsUnprepared: message.hearsUnprepared === true };
-    case 'forward-refused':
-      return { ...message, code: numberOf(message.code), forGood: message.forGood === true };
+      return { ...message, hearsUnprepared: message.hearsUnprepared === true, timeoutsMs: message.timeoutsMs ?? [] };
+    case 'forward-refused': {
+      const { part = { from: 0, to: 0 }, ...refusal } = message;
+      return { ...refusal, ...part, code: numberOf(message.code), forGood: message.forGood === true };
+    }
     case 'change-refused':
     case 'transfer-refused':
     case 'client-logged-in':
     case 'session-opened':
       return { ...message, code: numberOf(message.code) };
+    case 'client-commands':
+      // The writer leaves out a number that is undefined, so the message needs no copy.
+      return message as ClientCommandsHead;
     case 'client-queries': {
       const { kind, first, deadlineMs, lengths } = message;
       const consistency = message.consistency === 'linearizable' ? 1 : 2;
@@ -66,13 +71,14 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
       return hasSlowDisk ? head : progress;
     }
     case 'forward': {
-      const { hearsUnprepared, ...forward } = head;
-      return hearsUnprepared ? head : forward;
+      if (head.hearsUnprepared && head.timeoutsMs.length > 0) return head;
+      const { hearsUnprepared, timeoutsMs, ...forward } = head;
+      return { ...forward, ...(hearsUnprepared && { hearsUnprepared }), ...(timeoutsMs.length > 0 && { timeoutsMs }) };
     }
     case 'forward-refused': {
-      const { forGood, ...refusal } = head;
+      const { forGood, from, to, ...refusal } = head;
       const code = nameOf(head.code);
-      return code === undefined ? undefined : { ...refusal, code, ...(forGood ? { forGood } : {}) };
+      return code && { ...refusal, code, ...(forGood && { forGood }), ...(to > 0 && { part: { from, to } }) };
     }
     case 'change-refused':
     case 'transfer-refused': {
@@ -82,6 +88,12 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
     case 'client-logged-in':
     case 'session-opened':
       return head.code > consensusErrorCodes.length ? undefined : { ...head, code: nameOf(head.code) };
+    case 'client-commands': {
+      const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs } = head;
+      const message = { kind, session, first, lowestUnanswered, deadlineMs, lengths };
+      if (id === undefined && slackMs === undefined) return message;
+      return { ...message, ...(id !== undefined && { id }), ...(slackMs !== undefined && { slackMs }) };
+    }
     case 'client-queries': {
       if (!isOneOrTwo(head.consistency)) return undefined;
       const { kind, first, deadlineMs, lengths } = head;

@@ -23,7 +23,10 @@ const opened = { kind: 'session-opened', request: 1, session: 3 } as const;
 
 test.each<[string, RuntimeHead]>([
   ['an error code that has no name yet', { ...opened, code: consensusErrorCodes.length + 1 }],
-  ['a refusal without a reason', { kind: 'forward-refused', token: 1, code: 0, leader: undefined, forGood: false }],
+  [
+    'a refusal without a reason',
+    { kind: 'forward-refused', token: 1, code: 0, leader: undefined, forGood: false, from: 0, to: 0 },
+  ],
   ['fewer codes than results', { ...results, numbers: [1, 2], codes: [0], lengths: [3, 0] }],
   ['fewer lengths than results', { ...results, numbers: [1, 2], codes: [0, 0], lengths: [3] }],
   ['results of neither commands nor reads', { ...results, numbers: [], codes: [], lengths: [], of: 3 }],

@@ -165,12 +165,17 @@ export interface Forward {
   readonly lengths: readonly number[];
   /** True if the sender understands {@link PrepareFailed}. */
   readonly hearsUnprepared?: boolean;
+  /**
+   * The time that each command has left, or one time for all. A sender that gives these also understands `ForwardRefused.part`, and
+   * `E_TIMEOUT` in a {@link PrepareFailed}.
+   */
+  readonly timeoutsMs?: readonly number[];
 }
 
 /**
  * Reports that `StateMachine.prepare` failed on the leader for some commands of a forwarded batch. Those commands enter no log,
  * and the rest are proposed. `places` lists their zero-based positions in the batch, and one error text for each follows as raw
- * bytes.
+ * bytes. With the token 0, the text instead names a mutation that has cost the sender its leadership.
  */
 export interface PrepareFailed {
   readonly kind: 'unprepared';
@@ -190,6 +195,8 @@ export interface ForwardRefused {
    * transit.
    */
   readonly forGood?: boolean;
+  /** Set if only the commands at the positions from `from` up to, but not including, `to` are refused. */
+  readonly part?: { readonly from: number; readonly to: number };
 }
 
 /** Requests up to `maxBytes` of the snapshot `id`, starting at `offset`. */
@@ -259,6 +266,8 @@ export interface ClientCommands {
   /** The client has received the replies to all lower numbers, so the session may discard them. */
   readonly lowestUnanswered: number;
   readonly deadlineMs: number;
+  /** The callers give up this long before the deadline, so a command that has not run by then may be dropped. Default: 0. */
+  readonly slackMs?: number;
   readonly lengths: readonly number[];
 }
 
