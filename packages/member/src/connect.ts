@@ -2,6 +2,7 @@ import { createClient, defaultClientOptions } from '@quorate/client';
 import type { Client, ClientOptions, ExecuteOptions, ReadOptions } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { ConsensusError, decodeText } from '@quorate/interface';
+import { TimeBudget } from '@quorate/replica/internal';
 import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
 import { ClientChanges } from './changes/client-changes.ts';
 import { watchState } from './changes/watch.ts';
@@ -12,7 +13,7 @@ import { decodeReply, encodeCommand, wholeState } from './state/plain-machine.ts
 import type { StateDefinition } from './state/state-definition.ts';
 import { emitWarning } from './errors/emit-warning.ts';
 import { executeOptionNames, readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
-import { TimeSlices } from './changes/waiting.ts';
+import { TimeSlices } from './changes/time-slices.ts';
 import { decodeResult, encodeQuery, rethrowWithAdvice } from './queries/query-messages.ts';
 import type { Queries, QueryCalls } from './queries/query-types.ts';
 import { sharedFetches } from './queries/shared-fetches.ts';
@@ -94,16 +95,19 @@ export function splitUrls(urls: string | readonly string[]): readonly string[] {
   return typeof urls === 'string' ? urls.split(',').map((url) => url.trim()) : urls;
 }
 
+/** A client's selectors run for about this long before the event loop gets a turn. */
+const sliceMs = 10;
+
 function stateClientOf(client: Client, { host: clock, stallMs }: ConnectOptions): StateClient<unknown, unknown, unknown> {
   let isClosed = false;
   const read: Client['read'] = (request, options) =>
     client.read(request, options).catch((error: unknown) => rethrowWithAdvice(error, request));
   // A member of an older release treats a poll as a read, and answers a local one at once.
   const poll: Client['read'] = (request, options) => client.read(request, { ...options, consistency: 'local' });
-  const parts = { clock, stallMs: stallMs ?? defaultClientOptions.stallMs, isClosed: () => isClosed, poll };
+  const slices = new TimeSlices(new TimeBudget(clock, sliceMs), 'reads');
+  const parts = { clock, slices, stallMs: stallMs ?? defaultClientOptions.stallMs, isClosed: () => isClosed, poll };
   const changes = new ClientChanges({ read }, parts);
   const fetchState = sharedFetches((options) => read(wholeState, options));
-  const slices = new TimeSlices(clock);
   return closable({
     execute: async (command: unknown, options?: ExecuteOptions) =>
       asJson(decodeReply, await client.execute(encodeCommand(command), options)),

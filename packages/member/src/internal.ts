@@ -29,5 +29,7 @@ export { findDamage } from './repair/find-damage.ts';
 export { ClientChanges } from './changes/client-changes.ts';
 export { observeReplica } from './changes/observe-replica.ts';
 export { holdWatch } from './changes/hold-watch.ts';
-export { TimeSlices } from './changes/waiting.ts';
+export { TimeSlices } from './changes/time-slices.ts';
+export { callSamples } from './call-samples.ts';
 export { decodeResult, encodeQuery, rethrowWithAdvice } from './queries/query-messages.ts';
+export { timedOf } from './state/deploys/plain-deploys.ts';

@@ -1,6 +1,8 @@
 import { reportedMethods } from '@quorate/interface';
 import { memberName } from '@quorate/replica';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
+import { userTimeOf } from '@quorate/replica/internal';
+import { callSamples } from './call-samples.ts';
 import { engineSamples } from './engine/engine-samples.ts';
 import type { MetricLabels, MetricSample } from './metrics.ts';
 import { changeSamples, repairSamples } from './repair/repair-samples.ts';
@@ -26,6 +28,7 @@ export function memberSamples(replica: Replica, originMs: number): () => Iterabl
       ...linkSamples(status),
       ...messageSamples(status),
       ...readSamples(status),
+      ...callSamples(userTimeOf(replica)?.calls, 'quorate'),
       ...leadershipSamples(status, originMs),
       ...counts(status),
     ];

@@ -2,6 +2,7 @@ import { protobufCodec } from '@quorate/codec-protobuf';
 import { invariant, isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec, StateMachine, Transport } from '@quorate/interface';
 import { scaledWaitMs } from '@quorate/interface/internal';
+import { defaultReplicaLimits } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
 import type { MemorySource, RepairCheck } from '@quorate/replica/internal';
@@ -109,7 +110,8 @@ async function startMachine<M>(
   const urlOf = (url: string): string => peerUrlOf(url, 'the member', urlRules);
   const calls = operatorCalls(replica, host, electionTimeoutMs, () => changes.failure);
   const member = memberOf(replica, host, urlOf, onClosed, { ...observers, calls, electionTimeoutMs });
-  return { member: plain === undefined ? member : stateMemberOf(member, plain, changes), replica };
+  const timeoutMs = options.limits?.requestTimeoutMs ?? scaledWaitMs(defaultReplicaLimits.requestTimeoutMs, electionTimeoutMs);
+  return { member: plain === undefined ? member : stateMemberOf(member, plain, { ...observers, timeoutMs }), replica };
 }
 
 /** Returns the options that go to the replica as they are. */

@@ -129,7 +129,14 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
     ...services,
   };
 
-  const nested = [member.share, cutLink, snapshots.calls, snapshots.checkpoints?.exports, snapshots.checkpoints?.scrub];
+  const nested = [
+    member.share,
+    member.callbacks,
+    cutLink,
+    snapshots.calls,
+    snapshots.checkpoints?.exports,
+    snapshots.checkpoints?.scrub,
+  ];
   const components = new Components([...nested, ...Object.values(all)]);
   const control = new ControlPlane<M>(all, components);
   const turn = new Turn<M>({ components, control, ...all });

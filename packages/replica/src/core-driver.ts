@@ -33,7 +33,7 @@ interface DriverParts<M> {
   readonly clock: ClusterClock;
   readonly proposals: Uses<
     Proposals<M>,
-    'refusals' | 'inDoubt' | 'isOnlyOneToAnswer' | 'forwarderAwaiting' | 'appended' | 'rejected' | 'resume' | 'lost'
+    'refusals' | 'inDoubt' | 'isOnlyOneToAnswer' | 'forwarderAwaiting' | 'appended' | 'rejected' | 'resume' | 'lost' | 'patches'
   >;
   readonly tenures: Uses<TenureManager<M>, 'begin' | 'stop'>;
   readonly reads: Uses<Reads<M>, 'confirm' | 'found' | 'resume'>;
@@ -183,6 +183,7 @@ export class CoreDriver<M> {
     if (wasSettled && !(isSettled && sameEpoch)) {
       tenures.stop();
       proposals.refusals.failLeaderTasks();
+      proposals.patches?.longCalls.deposed();
     }
     if (isSettled && !(wasSettled && sameEpoch)) tenures.begin();
     if (before?.leader !== role.leader || !sameEpoch) proposals.lost((done) => reads.confirm(done));

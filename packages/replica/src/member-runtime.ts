@@ -131,8 +131,8 @@ export class MemberRuntime<M> implements Replica {
     checkCallback(listener, 'listener');
     // Wrap the listener, so that subscribing the same function twice creates two subscriptions.
     const own: EventListener = (events, stamp) => listener(events, stamp);
-    this.parts.apply.listeners.add(own);
-    return () => this.parts.apply.listeners.delete(own);
+    this.parts.apply.listeners.ofEvents.add(own);
+    return () => this.parts.apply.listeners.ofEvents.delete(own);
   }
 
   changeMembers(request: MemberRequest, deadlineMs: number, done: MembersDone): void {

@@ -26,6 +26,8 @@ import type { Deliver } from './commands/waiters.ts';
 import { MemoryGate } from './memory/memory-gate.ts';
 import { reportedEpoch } from './eras/era.ts';
 import { Protocols } from './eras/protocols.ts';
+import { Callbacks } from './user-code/callbacks.ts';
+import { createUserTime, type UserTime } from './user-code/user-time.ts';
 
 /** What the shared state needs from the components that are built on it. */
 export interface MemberWiring extends DiskPeers {
@@ -62,6 +64,8 @@ export class SharedState<M> {
   readonly replay: Readonly<ReplayBoundary> = new ReplayBoundary();
   /** Defined if this is one of many replicas on a node. */
   readonly share: ReplicaShare | undefined;
+  readonly userTime: UserTime;
+  readonly callbacks: Callbacks;
   readonly schedule: MemberWiring['schedule'];
   readonly post: MemberWiring['post'];
   state: ReplicaState = 'created';
@@ -90,6 +94,9 @@ export class SharedState<M> {
     this.roster = new Roster(this, wiring.rosterChanged);
     this.diskHealth = new DiskHealth(this, wiring);
     this.share = options.shared instanceof ResourcePool ? new ReplicaShare(this, options.shared) : undefined;
+    const { host, limits } = options;
+    this.userTime = this.share?.pool.userTime(host) ?? createUserTime(host, limits.sliceMs, wiring.schedule);
+    this.callbacks = new Callbacks(this.userTime.budget, wiring.schedule);
   }
 
   become(state: ReplicaState): void {

@@ -57,8 +57,8 @@ export interface ReplicaLimits {
    */
   readonly clientQueueBytes: number;
   /**
-   * The time slice for applying entries and for taking and restoring snapshots, after which messages are handled again. On a busy
-   * event loop, apply may extend its slice to 50 ms. Default: 2 ms.
+   * The time slice for each kind of users' code, such as applying entries or serving reads, and for snapshots. After it, messages are
+   * handled again. On a busy event loop, the slices of users' code grow to 50 ms together. Default: 2 ms.
    */
   readonly sliceMs: number;
   /** The maximum size of the snapshot data in one frame. Default: 1 MiB. */

@@ -219,7 +219,7 @@ export class Startup<M> {
   proceed(): void {
     if (!this.replaying) return;
     const { apply, member, owner } = this.parts;
-    apply.slice();
+    apply.slice(member.now() + member.options.limits.sliceMs);
     if (apply.unapplied === 0) {
       this.replaying = false;
       owner.claim();

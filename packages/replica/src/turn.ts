@@ -13,6 +13,7 @@ import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
+import type { ForwardedBatches } from './commands/forwarded-batches.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -22,6 +23,7 @@ import type { Startup } from './startup.ts';
 import type { ClusterClock } from './time/cluster-clock.ts';
 import type { VersionNegotiator } from './versions/version-negotiator.ts';
 import { TurnTimer } from './turn-timer.ts';
+import type { Claim } from './user-code/time-budget.ts';
 
 /** The components of the member that `Turn` drives. */
 interface TurnParts<M> {
@@ -35,6 +37,7 @@ interface TurnParts<M> {
   readonly apply: Apply<M>;
   readonly clock: ClusterClock;
   readonly proposals: Proposals<M>;
+  readonly forwarded: ForwardedBatches<M>;
   readonly versions: VersionNegotiator<M>;
   readonly divergence: Divergence<M> | undefined;
   readonly eras: Eras<M> | undefined;
@@ -61,8 +64,6 @@ const minBackgroundMs = 0.5;
  * simulator.
  */
 const maxBackgroundSteps = 32;
-/** The maximum time slice of apply, so that messages and heartbeats are handled in between. */
-const maxSliceMs = 50;
 
 /**
  * The main loop of a member, and the path of every write. One turn passes the inbox to the core and drains its effects. It
@@ -75,6 +76,7 @@ const maxSliceMs = 50;
 export class Turn<M> {
   private readonly parts: TurnParts<M>;
   private readonly timer: TurnTimer<M>;
+  private readonly applyClaim: Claim;
   private isScheduled = false;
   private running = false;
   private journalFailure: Failure | undefined;
@@ -84,17 +86,13 @@ export class Turn<M> {
    */
   private inbox: (Uint8Array | (() => void))[] = [];
   private from: LinkId[] = [];
-  /**
-   * The time at which the last turn ended, if it left entries to apply; otherwise Infinity. The process has been busy with other
-   * work since then.
-   */
-  private leftAtMs = Number.POSITIVE_INFINITY;
   /** The time at which the last slice of background work ended. */
   private backgroundEndedMs = 0;
 
   constructor(parts: TurnParts<M>) {
     this.parts = parts;
     this.timer = new TurnTimer(parts.member);
+    this.applyClaim = parts.member.userTime.budget.claim('apply', parts.member.schedule);
   }
 
   /** Installs the journal's callbacks. Called after the storage is opened and before the journal is. */
@@ -128,7 +126,8 @@ export class Turn<M> {
   // This is an arrow function, so that scheduling a turn allocates no closure.
   private readonly run = (): void => {
     this.isScheduled = false;
-    if (!this.parts.member.alive) return;
+    // The functions of reads that were served before the stop may still wait for their time.
+    if (!this.parts.member.alive) return this.beginRound();
     this.running = true;
     try {
       this.turn();
@@ -144,6 +143,8 @@ export class Turn<M> {
     member.counters.turns += 1;
     snapshots.guard.update();
     this.takeInbox();
+    this.beginRound();
+    member.callbacks.work();
     const now = member.now();
     member.share?.beginTurn(this.parts);
     driver.reportDurable();
@@ -159,10 +160,9 @@ export class Turn<M> {
     control.visit(control.beforeCommands, now);
 
     const isHeld = this.holdsCommands();
-    if (eras?.sealing.isActive !== true) {
-      if (!isHeld) proposals.flush(now);
-      reads.flush(now);
-    }
+    const isSealing = eras?.sealing.isActive === true;
+    this.takeCommands(now, !isHeld && !isSealing);
+    if (!isSealing) reads.flush(now);
     this.drainAll();
     if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
     if (!member.alive) return;
@@ -181,6 +181,21 @@ export class Turn<M> {
     if (member.alive) this.planNext(now, isHeld && !this.holdsCommands());
   }
 
+  /** On a node a round lasts until all replicas have had their turns, so the budget begins the rounds itself. */
+  private beginRound(): void {
+    const { member } = this.parts;
+    if (member.share === undefined) member.userTime.budget.beginRound();
+  }
+
+  private takeCommands(now: number, takesOwn: boolean): void {
+    const { proposals, forwarded, clientServer, member } = this.parts;
+    const isForwardedFirst = proposals.backlog.last === 'own';
+    if (isForwardedFirst) forwarded.work();
+    if (takesOwn) proposals.flush(now);
+    if (!isForwardedFirst) forwarded.work();
+    if (proposals.backlog.exists) clientServer?.logAdvances(member.options.self);
+  }
+
   private holdsCommands(): boolean {
     return this.parts.versions.holdsCommands() || this.parts.proposals.holdsCommands();
   }
@@ -197,9 +212,7 @@ export class Turn<M> {
 
   private planNext(now: number, hasReleasedCommands: boolean): void {
     const { member, apply, control, components } = this.parts;
-    if (member.needsDrain || apply.due || hasReleasedCommands) this.request();
-    // On a node the time until the next turn goes to other replicas, which is no reason for a longer slice.
-    this.leftAtMs = apply.due && member.share === undefined ? member.now() : Number.POSITIVE_INFINITY;
+    if (member.needsDrain || (apply.due && !this.applyClaim.isWaiting) || hasReleasedCommands) this.request();
     member.share?.endTurn(now, this.parts);
     control.visit(control.end, now);
     this.timer.arm(Math.min(components.nextDeadlineMs(now), control.deadlineMs), now);
@@ -263,18 +276,23 @@ export class Turn<M> {
       // Apply gets only one time slice per turn, so that messages are handled in between.
       if (applied || !apply.due || member.core === undefined) return;
       applied = true;
-      if (apply.slice(this.sliceMs())) member.step({ type: 'applied', index: apply.applied });
+      this.applySlice();
     }
   }
 
-  /**
-   * Returns the length of apply's next time slice, which matches the time that other work took since the last one. Otherwise a
-   * flood of requests could starve apply, and accepted commands would never complete.
-   */
-  private sliceMs(): number {
-    const { member } = this.parts;
-    const elsewhereMs = member.now() - this.leftAtMs;
-    return Math.max(member.options.limits.sliceMs, Math.min(elsewhereMs, maxSliceMs));
+  private applySlice(): void {
+    const { member, apply, proposals } = this.parts;
+    const claim = this.applyClaim;
+    if (!claim.begin()) return;
+    const { applied } = apply;
+    // On a node one replica must not take the slice of all.
+    const maxMs = member.share === undefined ? Number.POSITIVE_INFINITY : member.options.limits.sliceMs;
+    const hasApplied = apply.slice(Math.min(claim.untilMs, claim.startMs + maxMs));
+    apply.noteCost(claim.end(apply.due) - claim.startMs, applied);
+    if (!hasApplied) return;
+    member.step({ type: 'applied', index: apply.applied });
+    // The log has room for more of the backlog.
+    if (proposals.backlog.exists) this.request();
   }
 
   private internal(error: unknown): Failure {

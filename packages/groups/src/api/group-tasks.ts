@@ -2,6 +2,7 @@ import type { Leadership, StopSignalOptions } from '@quorate/member';
 import { LeaderTasks } from '@quorate/member/assembly';
 import { TimeSlices } from '@quorate/member/internal';
 import type { CancelSignal, ReplicaHooks } from '@quorate/replica';
+import { sharedUserTime } from '@quorate/replica/internal';
 import type { NodeContext } from '../node/node-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 
@@ -22,12 +23,15 @@ export class GroupTasks {
   private readonly leaders = new WeakMap<CancelSignal, HostedReplica>();
   /** True once the program has closed the node. */
   isClosed = false;
-  /** Runs the functions of reads, for all groups of the node. */
-  readonly slices: TimeSlices;
+  /** These run the functions of reads and the loops of watchers, for all groups of the node. */
+  readonly reads: TimeSlices;
+  readonly watchers: TimeSlices;
 
   constructor(context: NodeContext) {
     this.context = context;
-    this.slices = new TimeSlices(context.options.host);
+    const { budget } = sharedUserTime(context.shared, context.host);
+    this.reads = new TimeSlices(budget, 'reads');
+    this.watchers = new TimeSlices(budget, 'watchers');
     context.replicas.watch((hosted, { type }) => {
       if (type !== 'started') return;
       for (const follower of this.followers.get(hosted.description.name) ?? []) this.attach(follower, hosted);
@@ -57,6 +61,7 @@ export class GroupTasks {
   close(): void {
     this.isClosed = true;
     for (const tasks of this.running) tasks.close();
+    this.watchers.release();
   }
 
   private follow(name: string, listener: TenureListener): () => void {

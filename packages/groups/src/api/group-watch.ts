@@ -2,6 +2,7 @@ import { argumentError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
 import type { WatchOptions } from '@quorate/member';
 import { ClientChanges, encodeQuery } from '@quorate/member/internal';
+import type { TimeSlices } from '@quorate/member/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { NodeContext } from '../node/node-context.ts';
@@ -15,12 +16,13 @@ interface WatchedGroup {
   readonly name: string;
   readonly machine: string;
   readonly read: (request: Uint8Array, options?: CallOptions) => Promise<Uint8Array>;
+  readonly slices: TimeSlices;
   readonly isClosed: () => boolean;
 }
 
 /** Implements `watch` of a group as a client does, with long polls that follow the group's replicas wherever they move. */
 export function watchGroup(
-  { context: { host, router }, name, machine, read, isClosed }: WatchedGroup,
+  { context: { host, router }, name, machine, read, slices, isClosed }: WatchedGroup,
   query: unknown,
   options: WatchOptions<Consistency> | undefined,
 ): AsyncIterableIterator<unknown> {
@@ -31,6 +33,6 @@ export function watchGroup(
   const consistency = options?.consistency ?? 'linearizable';
   const poll: WatchedGroup['read'] = (request, ofPoll) =>
     toPromise((done) => router.poll(name, machine, request, consistency, host.monotonicMs() + 2 * stallMs, done), false, ofPoll);
-  const changes = new ClientChanges({ read }, { clock: host, stallMs, isClosed, poll, transient });
+  const changes = new ClientChanges({ read }, { clock: host, slices, stallMs, isClosed, poll, transient });
   return changes.watchQuery(encodeQuery(query, 'query'), options);
 }

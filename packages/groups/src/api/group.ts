@@ -12,7 +12,7 @@ import type {
 } from '@quorate/member';
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
-import { decodeResult, encodeQuery, executeOptionNames, rethrowWithAdvice, withExecute } from '@quorate/member/internal';
+import { decodeResult, encodeQuery, executeOptionNames, rethrowWithAdvice, timedOf, withExecute } from '@quorate/member/internal';
 import type { AnyLeadership, ResultCopy, Selector, TaskOf } from '@quorate/member/internal';
 import { defaultReplicaLimits, toPromise } from '@quorate/replica';
 import type { CallOptions, Done, ExecuteOptions } from '@quorate/replica';
@@ -157,16 +157,16 @@ function plainReads(
     async read(look, options) {
       if (typeof look !== 'function') return decodeResult(await read(encodeQuery(look, 'look'), options)) as never;
       const found: { local?: PlainMachine<object> } = {};
+      const deadlineMs = deadlineOf(target.context, options);
       const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
       // Commands that are applied before `look` runs only make the local state newer.
-      return tasks.slices.run(
-        () =>
-          copyOfAnswer(
-            look(readOnly(found.local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object), found.local)),
-          ) as never,
-      );
+      const { local } = found;
+      const run = (): never =>
+        copyOfAnswer(look(readOnly(local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object), local))) as never;
+      return tasks.reads.read(local === undefined ? run : () => timedOf(local)('selector', '', run), deadlineMs, options?.signal);
     },
-    watch: (query, options) => watchGroup({ ...target, read, isClosed: () => tasks.isClosed }, query, options),
+    watch: (query, options) =>
+      watchGroup({ ...target, read, slices: tasks.watchers, isClosed: () => tasks.isClosed }, query, options),
   };
 }
 

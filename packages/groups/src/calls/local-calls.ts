@@ -1,6 +1,7 @@
 import { ConsensusError } from '@quorate/interface';
-import { holdWatch } from '@quorate/member/internal';
+import { holdWatch, TimeSlices } from '@quorate/member/internal';
 import type { Done, ExecuteOptions } from '@quorate/replica';
+import { sharedUserTime } from '@quorate/replica/internal';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
@@ -16,9 +17,12 @@ export const reachesNoLeader = 'its replicas reach no leader';
 export class LocalCalls {
   readonly cutOff: CutOffReplicas;
   private readonly context: ControlContext;
+  /** Runs the queries of the watches that all replicas hold. */
+  private readonly slices: TimeSlices;
 
   constructor(context: ControlContext) {
     this.context = context;
+    this.slices = new TimeSlices(sharedUserTime(context.shared, context.host).budget, 'watchers');
     this.cutOff = new CutOffReplicas(context);
   }
 
@@ -51,9 +55,12 @@ export class LocalCalls {
     done: Done,
     options?: ExecuteOptions,
   ): (() => void) | undefined {
+    const { slices, context } = this;
     if (options !== undefined) return replica?.hooks?.execute?.(bytes, deadlineMs, options, done);
     if (operation === 'command') replica?.submit(bytes, deadlineMs, done);
-    else if (!(replica?.hooks && machine && holdWatch({ hooks: replica.hooks, machine, clock: this.context.host }, bytes, done)))
+    else if (
+      !(replica?.hooks && machine && holdWatch({ hooks: replica.hooks, machine, clock: context.host, slices }, bytes, done))
+    )
       replica?.query(bytes, operation, deadlineMs, done);
     return undefined;
   }

@@ -1,4 +1,5 @@
 import type { Host } from '@quorate/interface';
+import { chargeKey, type ChargingHost } from '@quorate/replica/internal';
 import { CoarseTimers } from './coarse-timers.ts';
 
 /** How long the loop runs replicas before it lets the event loop handle input. */
@@ -47,6 +48,7 @@ export class NodeLoop {
       at: (deadlineMs, run) => timers.at(deadlineMs, run),
       crc32: host.crc32,
     };
+    Object.assign(this.host, { [chargeKey]: (host as ChargingHost)[chargeKey] });
   }
 
   /** Asks for a turn that ends with both flushes. Within a turn, that is the current one. */

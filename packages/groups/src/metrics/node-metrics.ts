@@ -2,6 +2,7 @@ import { createMetrics } from '@quorate/member/assembly';
 import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
 import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
 import {
+  callSamples,
   certificateSamples,
   changeSamples,
   diskSamples,
@@ -9,6 +10,7 @@ import {
   memorySamples,
   repairSamples,
 } from '@quorate/member/internal';
+import { sharedUserTime } from '@quorate/replica/internal';
 import { isListed, nodesSeenBy } from '../admin/lookups.ts';
 import { Observations } from '../controller/observations.ts';
 import { reportOf } from '../controller/reporter.ts';
@@ -48,6 +50,7 @@ export function nodeMetrics(context: NodeContext): () => string {
   metrics.collect(() => memorySamples(context.memory?.budget.status()));
   metrics.collect(() => repairSamples(context.directoryReplica.status().repairs, 'quorate_node'));
   metrics.collect(() => changeSamples(context.directoryReplica.status(), 'quorate_node'));
+  metrics.collect(() => callSamples(sharedUserTime(context.shared, context.host).calls, 'quorate_node'));
   metrics.collect(() => certificateSamples(context.directoryReplica.status()));
   metrics.collect(() => {
     const running = [...replicas.all()].flatMap(({ state, replica }) => (state === 'running' ? (replica ?? []) : []));

@@ -11,10 +11,11 @@ function samples(text: string): Record<string, number> {
 it('sums the replicas of a node, in a fixed number of series, with counters that never fall', async () => {
   const cluster = await TestCluster.start();
   const node = cluster.node('n1');
-  const series = Object.keys(samples(node.metrics()));
+  let series: string[] | undefined;
   for (const name of ['a', 'b', 'c']) {
     const group = await cluster.run(node.createGroup(name, { machine: 'counter' }));
     await cluster.run(group.execute(1));
+    series ??= Object.keys(samples(node.metrics()));
   }
   await cluster.advance(3500);
   const idle = samples(node.metrics());

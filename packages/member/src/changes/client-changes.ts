@@ -8,6 +8,7 @@ import { changeStream, gapError } from './change-stream.ts';
 import type { LoggedEvent, StopSignalOptions } from './change-stream.ts';
 import { decodePollReply, encodePoll } from './poll-messages.ts';
 import type { Poll, PollReply } from './poll-messages.ts';
+import type { TimeSlices } from './time-slices.ts';
 import { Condition, sleep } from './waiting.ts';
 import type { Clock } from './waiting.ts';
 import { watchState } from './watch.ts';
@@ -22,6 +23,8 @@ interface ClientParts {
   readonly isClosed: () => boolean;
   /** Sends a poll for an iteration that reads at the given consistency. */
   readonly poll: Client['read'];
+  /** Runs the selectors and the loops of watchers. */
+  readonly slices: TimeSlices;
   /** The errors before the deadline after which another attempt may help. Default: none, because a client retries by itself. */
   readonly transient?: ReadonlySet<string>;
 }
@@ -100,7 +103,11 @@ export class ClientChanges {
   }
 
   sourceOf(request: Uint8Array, decode: Subject['decode']): StateSource {
-    return { clock: this.clock, states: (signal, consistency) => this.#states({ request, decode, consistency }, signal) };
+    return {
+      clock: this.clock,
+      run: (work) => this.#parts.slices.run(work),
+      states: (signal, consistency) => this.#states({ request, decode, consistency }, signal),
+    };
   }
 
   /** Returns the states for one `watch`. Every state comes from a read, so a failover leads to no older one than its level allows. */

@@ -1,4 +1,4 @@
-import { checkCallback, ConsensusError } from '@quorate/interface';
+import { ConsensusError } from '@quorate/interface';
 import type { Failure, Index, Stamp } from '@quorate/interface';
 import type { EventListener, ReplicaHooks, ReplicaObserver } from '@quorate/replica';
 import { errorOf } from '../errors/failures.ts';
@@ -7,6 +7,7 @@ import type { LoggedEvent, StopSignalOptions } from './change-stream.ts';
 import { overheadBytes } from './event-formats.ts';
 import type { EventFormat } from './event-formats.ts';
 import { EventLog } from './event-log.ts';
+import type { TimeSlices } from './time-slices.ts';
 import { Condition } from './waiting.ts';
 import type { Clock } from './waiting.ts';
 import type { NextState, StateSource } from './watch.ts';
@@ -16,6 +17,8 @@ interface ChangesParts {
   readonly hooks: ReplicaHooks;
   readonly clock: Clock;
   readonly format: EventFormat;
+  /** Runs the selectors and the loops of watchers. */
+  readonly slices: TimeSlices;
   readonly onStopped: () => void;
 }
 
@@ -36,8 +39,8 @@ export class MemberChanges implements ReplicaObserver {
   isStopped = false;
   /** True if events are kept even without a consumer, because a client may continue here after a failover. */
   keepsEvents = false;
+  readonly listeners: Set<EventListener> = new Set();
   readonly #parts: ChangesParts;
-  readonly #listeners = new Set<EventListener>();
   #consumers = 0;
   /** The last index of replayed history, which no consumer in this process is told of. */
   #replayedTo: Index = 0;
@@ -54,6 +57,10 @@ export class MemberChanges implements ReplicaObserver {
     return this.#parts.clock;
   }
 
+  get slices(): TimeSlices {
+    return this.#parts.slices;
+  }
+
   /** Why the member has failed, if it has. */
   get failure(): Failure | undefined {
     return this.#failure;
@@ -62,7 +69,6 @@ export class MemberChanges implements ReplicaObserver {
   applied(events: readonly object[] | undefined, stamp: Stamp, isReplayed: boolean): void {
     if (isReplayed) this.#replayedTo = stamp.index;
     if (events !== undefined && (this.keepsEvents || this.#consumers > 0)) this.#record(events, stamp.index);
-    if (this.#listeners.size > 0 && !isReplayed) this.#callListeners(events ?? [], stamp);
     this.upgraded();
   }
 
@@ -102,28 +108,25 @@ export class MemberChanges implements ReplicaObserver {
     this.emitted.notify();
   }
 
-  #callListeners(events: readonly object[], stamp: Stamp): void {
-    for (const listener of this.#listeners) {
-      try {
-        listener(
-          events.map((event) => this.#parts.format.open(event)),
-          stamp,
-        );
-      } catch (error) {
-        this.#parts.hooks.logError(
-          `a listener of subscribe threw an exception: ${(error as Partial<Error> | undefined)?.stack ?? String(error)}`,
-        );
-      }
+  #call(listener: EventListener, events: readonly object[], stamp: Stamp): void {
+    try {
+      listener(
+        events.map((event) => this.#parts.format.open(event)),
+        stamp,
+      );
+    } catch (error) {
+      this.#parts.hooks.logError(
+        `a listener of subscribe threw an exception: ${(error as Partial<Error> | undefined)?.stack ?? String(error)}`,
+      );
     }
   }
 
   /** Implements `subscribe` for a plain state. */
   subscribe(listener: EventListener): () => void {
-    checkCallback(listener, 'listener');
     // The wrapper makes two subscriptions of the same function distinct.
-    const own: EventListener = (events, stamp) => listener(events, stamp);
-    this.#listeners.add(own);
-    return () => void this.#listeners.delete(own);
+    const own: EventListener = (events, stamp) => this.#call(listener, events, stamp);
+    this.listeners.add(own);
+    return () => void this.listeners.delete(own);
   }
 
   /** Implements `events`. */
@@ -144,7 +147,7 @@ export class MemberChanges implements ReplicaObserver {
           if (batch !== undefined) [index, events, taken] = [batch.index, batch.events, 0];
           else if (!(await this.#wait(this.emitted, stop))) return undefined;
         }
-        return { value: { index, event: this.#parts.format.open(events[taken++] as object) } };
+        return this.slices.run(() => ({ value: { index, event: this.#parts.format.open(events[taken++] as object) } }));
       };
     });
   }
@@ -161,6 +164,7 @@ export class MemberChanges implements ReplicaObserver {
       );
     return {
       clock: this.clock,
+      run: (work) => this.slices.run(() => (this.isStopped ? undefined : work())),
       states: (stop, level) => this.#states(state, stop, level === 'linearizable' ? () => this.#catchUp(stop) : passLocally),
     };
   }

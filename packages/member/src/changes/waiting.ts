@@ -56,40 +56,6 @@ export class Throttle {
   }
 }
 
-/** Functions that read the state run for about this long before the event loop gets a turn. */
-const sliceMs = 10;
-
-/** Runs functions in the order of their calls, and yields between them, so that many slow ones cannot block the process together. */
-export class TimeSlices {
-  readonly #clock: Clock;
-  #last: Promise<unknown> = Promise.resolve();
-  #spentMs = 0;
-
-  constructor(clock: Clock) {
-    this.#clock = clock;
-  }
-
-  run<T>(work: () => T): Promise<T> {
-    // The result is boxed, so that a function which returns a promise does not hold up the next one.
-    const step = async (): Promise<readonly [T]> => {
-      if (this.#spentMs >= sliceMs) {
-        await sleep(this.#clock, 1);
-        this.#spentMs = 0;
-      }
-      const startMs = this.#clock.monotonicMs();
-      try {
-        return [work()];
-      } finally {
-        this.#spentMs += this.#clock.monotonicMs() - startMs;
-      }
-    };
-    const boxed = this.#last.then(step);
-    // The caller gets the result or the error, and the queue must not keep either alive.
-    this.#last = Promise.allSettled([boxed]).then(() => undefined);
-    return boxed.then(([result]) => result);
-  }
-}
-
 export function sleep(clock: Clock, ms: number): Promise<void> {
   return new Promise((resolve) => void clock.at(clock.monotonicMs() + ms, resolve));
 }

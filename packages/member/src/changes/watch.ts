@@ -16,6 +16,8 @@ export type NextState = () => Promise<object | undefined>;
 /** Where `watch` gets its states from. */
 export interface StateSource {
   readonly clock: Clock;
+  /** Runs a selector when it is its turn. It resolves with undefined instead if the source has ended meanwhile. */
+  run<T>(work: () => T): Promise<T | undefined>;
   states(stop: AbortSignal, level: ReadLevel): NextState;
 }
 
@@ -37,9 +39,10 @@ export function watchState<Value>(
         await throttle.ready(stop);
         const state = await next();
         if (state === undefined || stop.aborted) return undefined;
-        const text = throttle.run(() => answerText(selector(readOnly(state, machine))));
-        if (last !== undefined && text === last.text) continue;
-        last = { text };
+        const select = (): typeof last => (stop.aborted ? undefined : { text: answerText(selector(readOnly(state, machine))) });
+        const selected = await source.run(() => throttle.run(select));
+        if (selected === undefined || (last !== undefined && selected.text === last.text)) continue;
+        const { text } = (last = selected);
         return { value: (text === undefined ? undefined : JSON.parse(text)) as Value };
       }
     };

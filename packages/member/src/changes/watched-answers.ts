@@ -1,7 +1,6 @@
 import { crc32, encodeText } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import type { MemberChanges } from './member-changes.ts';
-import { TimeSlices } from './waiting.ts';
 import type { Clock } from './waiting.ts';
 
 /** One request, with the hash of its answer at a revision. The hash is undefined if the request has failed. */
@@ -34,7 +33,6 @@ const remembered = { requests: 1024, characters: 1024 } as const;
  */
 export class WatchedAnswers {
   readonly #parts: WatchParts;
-  readonly #slices: TimeSlices;
   readonly #watched = new Map<string, Watched>();
   #polls = 0;
   /** The revision at the last round. */
@@ -46,7 +44,6 @@ export class WatchedAnswers {
 
   constructor(parts: WatchParts) {
     this.#parts = parts;
-    this.#slices = new TimeSlices(parts.clock);
   }
 
   /** Resolves with true once the CRC-32 of the answer is not `hash`, and with false at the deadline or when the member stops. */
@@ -96,7 +93,8 @@ export class WatchedAnswers {
     const minPauseMs = revision - (this.#revision ?? revision) >= busy.commands ? busy.pauseMs : 0;
     this.#revision = revision;
     let costMs = roundMs;
-    for (const request of Array.from(this.#watched.keys())) costMs += await this.#slices.run(() => this.#check(request));
+    for (const request of Array.from(this.#watched.keys()))
+      costMs += await this.#parts.changes.slices.run(() => this.#check(request));
     const pauseMs = Math.min(pauses.factor * costMs, Math.max(pauses.longMs, pauses.longFactor * costMs));
     this.#notBeforeMs = this.#parts.clock.monotonicMs() + Math.max(pauseMs, minPauseMs);
   }

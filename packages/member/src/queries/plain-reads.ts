@@ -1,5 +1,6 @@
 import { decodeText } from '@quorate/interface';
 import type { Patches } from '@quorate/replica/internal';
+import type { Timed } from '../state/deploys/plain-deploys.ts';
 import { plainProblem } from '../state/plain-data.ts';
 import { Views } from '../state/read-only.ts';
 import { encodeQueryAnswer, isQuery } from './query-messages.ts';
@@ -10,6 +11,7 @@ import type { Queries } from './query-types.ts';
 interface ReadParts<State> {
   readonly current: () => readonly [state: State, version: number];
   readonly text: () => Uint8Array;
+  readonly timed: Timed;
   readonly describe: (error: unknown) => string;
   readonly patches: Pick<Patches, 'callLimit' | 'history'>;
 }
@@ -68,7 +70,7 @@ export class PlainReads<State extends object> {
     const { meter } = views;
     try {
       const [state, version] = this.#parts.current();
-      const result = run(views.of(state) as State, query as never, { version });
+      const result = this.#parts.timed('query', type as string, () => run(views.of(state) as State, query as never, { version }));
       // The caller is told of the promise below. Unhandled, its rejection would end the member's process.
       if (result instanceof Promise) result.catch(() => undefined);
       const problem = plainProblem(result, 'answer', 'result');

@@ -55,18 +55,14 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     state: () => state,
     install,
     threw: (what, stamp): string => checks.threw(what, stamp),
+    timed: (command, run): Uint8Array => timed('mutation', checks.nameOf(command), run),
   });
-  const current = () => ({ state, from: stateVersion });
-  const { rules, checks, hooks }: PlainDeploys = plainDeploys(definition, current, patches);
-  const run = running(definition, { rules, checks, early });
+  const { rules, checks, timed, hooks }: PlainDeploys = plainDeploys(definition, () => ({ state, from: stateVersion }), patches);
+  const run = running(definition, { rules, checks, timed, early });
 
   const text = (): Uint8Array => encodeText(stateJson(state));
-  const reads = new PlainReads<State>(definition.queries, {
-    current: () => [state, stateVersion],
-    text,
-    describe: textOf,
-    patches,
-  });
+  const versioned = () => [state, stateVersion] as const;
+  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, patches });
 
   const upgrade = (version: number): void => {
     if (stateVersion >= version) return;
@@ -113,7 +109,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
 /** Returns the function that applies a command with the definition's `apply`. */
 function running<State extends object, Command>(
   definition: Pick<StateDefinition<State, Command, unknown, never>, 'apply'>,
-  { rules, checks, early }: Omit<PlainDeploys, 'hooks'> & { readonly early: EarlyChecks },
+  { rules, checks, timed, early }: Omit<PlainDeploys, 'hooks'> & { readonly early: EarlyChecks },
 ): (state: State, ...given: Parameters<StateMachine['apply']>) => void {
   let sink: ApplySink | undefined;
   const output = outputTo(() => sink);
@@ -123,7 +119,8 @@ function running<State extends object, Command>(
     sink = out;
     let answer: Answer;
     try {
-      const reply: unknown = definition.apply(state, (typed ?? JSON.parse(decodeText(command) ?? '')) as Command, stamp, output);
+      const parsed = (typed ?? JSON.parse(decodeText(command) ?? '')) as Command;
+      const reply: unknown = timed('command', checks.nameOf(parsed), () => definition.apply(state, parsed, stamp, output));
       // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
       // a different moment on each member.
       if (isPromise(reply)) return reply as void;
@@ -202,7 +199,7 @@ function answerOf(reply: unknown, state: object | undefined): Answer {
 function guarding<State extends object, Command>(
   definition: Pick<StateDefinition<State, Command, unknown, never>, 'prepare' | 'apply' | 'trial'>,
   current: () => State,
-  { rules, checks, patches }: Omit<PlainDeploys, 'hooks'> & { readonly patches: PatchedState },
+  { rules, checks, patches }: Pick<PlainDeploys, 'rules' | 'checks'> & { readonly patches: PatchedState },
 ): Pick<StateMachine, 'prepare' | 'memoryUse' | 'grows'> {
   const { checkStack, ...guards } = plainGuards(definition, current, patches);
   return {

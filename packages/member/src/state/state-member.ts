@@ -1,8 +1,8 @@
-import { checkCallOptions } from '@quorate/interface';
+import { checkCallback, checkCallOptions } from '@quorate/interface';
 import type { ReadReport, Stamp } from '@quorate/interface';
 import type { ExecuteOptions, MemberCalls, ReadOptions } from '@quorate/replica';
 import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
-import type { MemberChanges } from '../changes/member-changes.ts';
+import type { Observers } from '../changes/observe-replica.ts';
 import { watchState } from '../changes/watch.ts';
 import { closable } from '../disposal.ts';
 import type { Closable } from '../disposal.ts';
@@ -10,13 +10,13 @@ import { withExecute } from '../leader-task/while-leader.ts';
 import type { AnyLeadership, LeaderTask, TaskOf } from '../leader-task/while-leader.ts';
 import type { Member } from '../member.ts';
 import type { OperatorCalls } from '../operator-calls.ts';
+import { timedOf } from './deploys/plain-deploys.ts';
 import type { Execute } from './execute.ts';
 import { copyOfAnswer, decodeReply, encodeCommand } from './plain-machine.ts';
 import type { PlainMachine } from './plain-machine.ts';
 import { readOnly } from './read-only.ts';
 import type { ResultCopy, Selector } from './read-types.ts';
 import type { StateDefinition } from './state-definition.ts';
-import { TimeSlices } from '../changes/waiting.ts';
 import { decodeResult, encodeQuery } from '../queries/query-messages.ts';
 import type { QueriesOf, QueryCalls } from '../queries/query-types.ts';
 
@@ -50,7 +50,7 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
   /** Iterates over the events that `apply` emits from now on, as {@link Member.events} describes. */
   events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;
   /**
-   * Calls `listener` synchronously after each command that this member applies, with its events, which may be none. Replayed history is
+   * Calls `listener` after each command that this member applies, and before the next, with its events, which may be none. Replayed history is
    * left out, as are the commands in a snapshot from the leader. Returns a function that unsubscribes.
    */
   subscribe(listener: (events: readonly Event[], stamp: Stamp) => void): () => void;
@@ -68,12 +68,12 @@ const nothing = new Uint8Array(0);
 export function stateMemberOf(
   member: Member,
   machine: PlainMachine<object>,
-  changes: MemberChanges,
+  { changes, reads, timeoutMs }: Observers & { readonly timeoutMs: number },
 ): StateMember<object, unknown, unknown> {
   const { listMembers, reconfigure, addMember, removeMember, promoteMember, updateMember } = member;
   const execute = async (command: unknown, options?: ExecuteOptions): Promise<unknown> =>
     decodeReply(await member.execute(encodeCommand(command), options));
-  const slices = new TimeSlices(changes.clock);
+  const timed = timedOf(machine);
   const source = changes.sourceOf(
     () => machine.state(),
     () => member.read(nothing, { consistency: 'local' }),
@@ -92,19 +92,25 @@ export function stateMemberOf(
       // An empty read acts as a barrier: once it completes, the local state is new enough. Commands that are applied before
       // `look` runs only make it newer.
       const reports: ReadReport[] = [];
+      const deadlineMs = changes.clock.monotonicMs() + (options?.timeoutMs ?? timeoutMs);
       await member.read(nothing, options?.onServed ? { ...options, onServed: (report) => reports.push(report) } : options);
-      return slices.run(() => {
+      const run = (): never => {
         for (const { method } of reports) options?.onServed?.({ method, index: member.status().applied });
-        return copyOfAnswer(look(readOnly(machine.state(), machine))) as never;
-      });
+        return timed('selector', '', () => copyOfAnswer(look(readOnly(machine.state(), machine)))) as never;
+      };
+      return reads.read(run, deadlineMs, options?.signal);
     },
     watch: (selector, options) => {
-      if (typeof selector === 'function') return watchState(selector, options, source, machine) as never;
+      if (typeof selector === 'function')
+        return watchState((state) => timed('selector', '', () => selector(state)), options, source, machine) as never;
       const request = encodeQuery(selector, 'selector');
       return watchState(() => decodeResult(machine.query(request)), options, source) as never;
     },
     events: (options) => member.events(options),
-    subscribe: (listener) => changes.subscribe(listener),
+    subscribe(listener) {
+      checkCallback(listener, 'listener');
+      return changes.subscribe((events, stamp) => timed('listener', '', () => listener(events, stamp)));
+    },
     whileLeader: (task, options) => member.whileLeader(withExecute(task, execute), options),
     ready: (options) => member.ready(options),
     status: () => member.status(),

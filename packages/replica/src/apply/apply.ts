@@ -2,6 +2,7 @@ import { ConsensusError, invariant, isFailure, lastOf } from '@quorate/interface
 import type { EntryBatch, Index, Stamp, WriteNumber } from '@quorate/interface';
 import type { CommandIdTable } from './command-id-table.ts';
 import { EntryCursor } from './entry-cursor.ts';
+import { Listeners } from './listeners.ts';
 import { EntryFetcher, fetchBytes } from './entry-fetcher.ts';
 import { EnvelopeReader, timePosition } from './envelope.ts';
 import type { TokenState } from './fencing-tokens.ts';
@@ -11,7 +12,6 @@ import { activationText, compactedEntry, damagedEntry, logMalformed, newerEntry,
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
-import type { EventListener } from '../replica.ts';
 import { type Repeat, replyToRepeat } from './repeated-commands.ts';
 import { ReplyCollector } from './reply-collector.ts';
 import { encodeSessionId } from './session-id.ts';
@@ -20,11 +20,8 @@ import type { Waiters } from '../commands/waiters.ts';
 import { baseAfter, entriesBetween, sealedEra } from '../eras/era.ts';
 import type { Era } from '../eras/era.ts';
 
-/**
- * The clock is checked once per this many applied commands, which is a power of two. On a node it is checked after each, because
- * other groups wait for a slow state machine.
- */
-const clockStride = 16;
+/** The weight that earlier time slices keep in `msPerEntry` with each new one. */
+const costDecay = 0.9;
 /**
  * The maximum number of steps of a long-running command per time slice. The time limit allows about as many; this one matters if
  * the clock stands still within a turn, as in the simulator.
@@ -54,7 +51,9 @@ export class Apply<M> {
   applied: Index = 0;
   readonly sessions: SessionTable;
   readonly commandIds: CommandIdTable;
-  readonly listeners: Set<EventListener> = new Set();
+  readonly listeners: Listeners<M>;
+  /** The recent average time for applying an entry, with its listeners and its caller's callback. */
+  msPerEntry = 0;
   /** True while the state machine's engine has too many changes to take more, and during the snapshot of a stop. */
   isHeld = false;
   /**
@@ -71,7 +70,11 @@ export class Apply<M> {
   private readonly fetcher: EntryFetcher<M>;
   private cursor: EntryCursor;
   private readonly interpreter: Interpreter;
-  private readonly clockMask: number;
+  private readonly cost = { ms: 0, entries: 0 };
+  /** The end of the current time slice. */
+  private untilMs = 0;
+  /** The reply to the current command, while not all listeners have been told of it. */
+  private heldReply: Uint8Array | undefined;
   private readonly collector = new ReplyCollector();
   /**
    * The stamp and sequence number of the current command, which may take many turns. `sequence` is 0 if no caller on this member
@@ -102,7 +105,7 @@ export class Apply<M> {
     this.commandIds = this.interpreter.commandIds;
     this.fetcher = new EntryFetcher(member);
     this.cursor = new EntryCursor(member.options.host.crc32);
-    this.clockMask = member.share === undefined ? clockStride - 1 : 0;
+    this.listeners = new Listeners(member);
   }
 
   get ordinal(): number {
@@ -154,10 +157,10 @@ export class Apply<M> {
 
   /**
    * True while a long-running command has begun but not finished. The ordinal already counts it, but the state does not show it
-   * yet.
+   * yet. It is also true while listeners are still to be told of a command.
    */
   get midCommand(): boolean {
-    return this.collector.step !== undefined;
+    return this.collector.step !== undefined || this.heldReply !== undefined;
   }
 
   /**
@@ -213,10 +216,18 @@ export class Apply<M> {
     if (done > 0) this.gated.splice(0, done);
   }
 
-  /** Applies entries for at most `sliceMs`. Returns true if it applied any. */
-  slice(sliceMs: number = this.member.options.limits.sliceMs): boolean {
+  /** Notes the duration of a time slice that began after the entry `before`. */
+  noteCost(ms: number, before: Index): void {
+    const { cost } = this;
+    cost.ms = costDecay * cost.ms + ms;
+    cost.entries = costDecay * cost.entries + entriesBetween(before, this.applied);
+    this.msPerEntry = cost.ms / Math.max(cost.entries, 1);
+  }
+
+  /** Applies entries until the given time, and at least one. Returns true if it has finished any. */
+  slice(until: number): boolean {
     const before = this.applied;
-    const until = this.member.now() + sliceMs;
+    this.untilMs = until;
     let hasTimeLeft = !this.midCommand || (this.due && this.goOn(until));
     while (hasTimeLeft && this.due) {
       const batch = this.batchAt(this.applied + 1);
@@ -274,9 +285,9 @@ export class Apply<M> {
       if (!cursor.next()) throw damagedEntry(this.applied + 1);
       if (!this.applyCommand() || this.midCommand) return false;
       this.applied += 1;
-      if ((i & this.clockMask) === 0 && this.member.now() >= until) return false;
+      if (this.member.now() >= until) return false;
     }
-    return this.member.now() < until;
+    return true;
   }
 
   /** Returns false if the entry ends its era. */
@@ -381,16 +392,19 @@ export class Apply<M> {
     if (!this.midCommand) this.finishCommand(stamp);
   }
 
-  /** Runs more steps of the current long-running command. Returns false if it has not finished yet. */
+  /** Runs more steps of the current long-running command. Returns false if it has not finished yet, or the time is over. */
   private goOn(until: number): boolean {
     const { collector, member, stamp } = this;
-    invariant(collector.step !== undefined && stamp !== undefined, 'only a command that has begun can be continued');
-    for (let steps = 1; !member.machine.goOn(collector.step, stamp); steps++) {
-      if (steps === maxSteps || member.now() >= until) return false;
-    }
-    this.finishCommand(stamp);
+    invariant(stamp !== undefined, 'only a command that has begun can be continued');
+    if (collector.step !== undefined) {
+      for (let steps = 1; !member.machine.goOn(collector.step, stamp); steps++) {
+        if (steps === maxSteps || member.now() >= until) return false;
+      }
+      this.finishCommand(stamp);
+    } else if (this.listeners.proceed(until)) this.reply(this.heldReply as Uint8Array, stamp);
+    if (this.midCommand) return false;
     this.applied += 1;
-    return true;
+    return member.now() < until;
   }
 
   /** Finishes the current command after the state machine has applied it. The interpreter still holds its envelope. */
@@ -402,20 +416,16 @@ export class Apply<M> {
     collector.events = undefined;
     collector.result = undefined;
     this.interpreter.finish(result);
-    member.observer?.applied(events, stamp, member.replay.isReplayed(stamp, sequence !== 0));
-    if (events !== undefined) this.notifyListeners(events, stamp);
-    if (sequence !== 0) this.answerRun(sequence, result);
-    this.events.applied?.(stamp.ordinal);
+    const isReplayed = member.observer !== undefined && member.replay.isReplayed(stamp, sequence !== 0);
+    member.observer?.applied(events, stamp, isReplayed);
+    if (this.listeners.begin(events, stamp, isReplayed) && !this.listeners.proceed(this.untilMs)) this.heldReply = result;
+    else this.reply(result, stamp);
   }
 
-  private notifyListeners(events: readonly object[], stamp: Stamp): void {
-    for (const listener of this.listeners) {
-      try {
-        listener(events, stamp);
-      } catch (error) {
-        this.member.callbackThrew(error);
-      }
-    }
+  private reply(result: Uint8Array, stamp: Stamp): void {
+    this.heldReply = undefined;
+    if (this.sequence !== 0) this.answerRun(this.sequence, result);
+    this.events.applied?.(stamp.ordinal);
   }
 
   private answer(sequence: number, result: Uint8Array): void {
@@ -436,7 +446,7 @@ export class Apply<M> {
    * command, and may read, just before `applied` advances.
    */
   get visible(): Index {
-    return this.midCommand ? this.applied : Math.max(this.applied, this.stamp?.index ?? 0);
+    return this.collector.step !== undefined ? this.applied : Math.max(this.applied, this.stamp?.index ?? 0);
   }
 
   /** Adopts the replica's state from a restored snapshot at `index`. */
@@ -447,6 +457,8 @@ export class Apply<M> {
     // If a long-running command is in progress, the snapshot already contains its whole effect, so its remaining steps are
     // dropped.
     this.collector.end();
+    this.heldReply = undefined;
+    this.listeners.drop();
     this.member.machine.versionActivated(state.version);
     this.member.observer?.restored(index, !this.member.replay.isPassed);
   }

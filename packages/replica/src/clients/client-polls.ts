@@ -36,7 +36,7 @@ export class ClientPolls<M> {
     queries.expect(token, request.length);
     const done: Parameters<PollHandler['poll']>[1] = (answer) => {
       this.pending -= 1;
-      member.post(() => {
+      member.callbacks.add(() => {
         if (queries.link.isGone) return;
         if (typeof answer !== 'function') return queries.answer(token, answer, undefined);
         // The client may have lost its rights while the poll was waiting.

@@ -18,6 +18,7 @@ import type { PeerAdmission } from '../peers/admission.ts';
 import type { PollHandler } from '../replica-hooks.ts';
 import { Answers, ClientLink } from './client-answers.ts';
 import { pacedClient } from './client-pacing.ts';
+import { GuardedRequests } from './guarded-requests.ts';
 import { ClientPolls } from './client-polls.ts';
 import { ClientSessions } from './client-sessions.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
@@ -57,6 +58,8 @@ interface Client {
   readonly isPaced: boolean;
   /** Undefined if the member has no `clientGuard`. */
   readonly guard: GuardedLink | undefined;
+  /** Defined if `guard` is. */
+  readonly requests: GuardedRequests<ClientCommands | ClientQueries> | undefined;
   readonly queries: Answers;
   /** The replies to commands, by session id. */
   readonly commands: Map<number, Answers>;
@@ -167,7 +170,10 @@ export class NativeClientServer<M> {
     const { clientGuard } = this.member.options;
     const warn = (text: string): void => this.member.log('warn', text);
     const guard = clientGuard && new GuardedLink(clientGuard, { state, remote: this.transport.remoteOf?.(link) }, warn);
-    this.clients.set(link, { state, isPaced, guard, queries, commands: new Map() });
+    const requests: Client['requests'] =
+      guard && new GuardedRequests(this.member, state, (message, raw, untilMs) => this.serve(client, message, raw, untilMs));
+    const client: Client = { state, isPaced, guard, requests, queries, commands: new Map() };
+    this.clients.set(link, client);
   }
 
   private linkDown(link: LinkId): void {
@@ -190,17 +196,29 @@ export class NativeClientServer<M> {
   }
 
   private take(client: Client, message: RuntimeMessage, raw: Uint8Array): boolean {
-    if (message.kind === 'client-commands') return this.commands(client, message, raw);
-    if (message.kind === 'client-queries') return this.queries(client, message, raw);
+    if (message.kind === 'client-commands' || message.kind === 'client-queries') {
+      if (!fits(message.lengths, raw) || (message.kind === 'client-commands' && !this.isValid(message))) return false;
+      if (client.requests === undefined) this.serve(client, message, raw, Number.POSITIVE_INFINITY);
+      else client.requests.take(message, raw);
+      return true;
+    }
     if (message.kind === 'session-open' && raw.length === 0) return this.openSession(client, message);
     if (message.kind === 'client-login' && raw.length === 0) return this.logIn(client, message);
     return false;
   }
 
-  private commands({ state, guard, commands }: Client, message: ClientCommands, raw: Uint8Array): boolean {
-    if (!fits(message.lengths, raw) || message.first < 1) return false;
-    const { session, id } = message;
-    if (id !== undefined && !(this.takesIds && session === 0 && message.lengths.length === 1)) return false;
+  private isValid({ first, session, id, lengths }: ClientCommands): boolean {
+    return first >= 1 && (id === undefined || (this.takesIds && session === 0 && lengths.length === 1));
+  }
+
+  private serve(client: Client, message: ClientCommands | ClientQueries, raw: Uint8Array, untilMs: number | undefined): number {
+    if (message.kind === 'client-commands') return this.commands(client, message, raw, untilMs);
+    return this.queries(client, message, raw, untilMs);
+  }
+
+  private commands({ state, guard, commands }: Client, message: ClientCommands, raw: Uint8Array, untilMs?: number): number {
+    const { session, id, slackMs } = message;
+    const shed = untilMs === undefined ? overloaded : undefined;
     let answers = commands.get(session);
     if (answers === undefined) {
       for (const [name, other] of commands) if (other.idle) commands.delete(name);
@@ -208,7 +226,7 @@ export class NativeClientServer<M> {
       commands.set(session, answers);
     }
     const deadlineMs = this.member.now() + message.deadlineMs;
-    const refusal = (guard && (guard.admit() ?? this.sessions.refusal(session, guard))) ?? this.cutOffRefusal();
+    const refusal = shed ?? (guard && (guard.admit() ?? this.sessions.refusal(session, guard))) ?? this.cutOffRefusal();
     if (refusal === undefined) answers.owner = guard?.owner;
     // The client has moved past the rejected number, which an earlier link may have got applied. So that number no longer blocks
     // later ones.
@@ -216,6 +234,7 @@ export class NativeClientServer<M> {
     let number = message.first;
     let start = 0;
     for (const length of message.lengths) {
+      if (guard !== undefined && number > message.first && this.member.now() >= (untilMs ?? Infinity)) break;
       const sent = raw.subarray(start, start + length);
       const token = number;
       start += length;
@@ -233,29 +252,30 @@ export class NativeClientServer<M> {
       if (id !== undefined) {
         const done: Done = (error, result) => answers.answer(token, error, result, true);
         const stored = storedId(id, guard?.owner ?? '');
-        if (typeof stored === 'string') this.callers.submit(command, deadlineMs, { id: stored }, done);
+        if (typeof stored === 'string') this.callers.submit(command, deadlineMs, { id: stored }, done, slackMs);
         else done(stored, undefined);
         continue;
       }
       const { lowestUnanswered } = message;
       const position = session === 0 ? undefined : { session, sequence: token, lowestUnanswered };
       const kind = session === 0 ? envelopeKinds.command : envelopeKinds.sessionCommand;
-      this.proposals.submit({ kind, command, position, deadlineMs, receiver: answers, token });
+      this.proposals.submit({ kind, command, position, deadlineMs, slackMs, receiver: answers, token });
     }
-    return true;
+    return number - message.first;
   }
 
-  private queries({ state, guard, queries }: Client, message: ClientQueries, raw: Uint8Array): boolean {
-    if (!fits(message.lengths, raw)) return false;
+  private queries({ state, guard, queries }: Client, message: ClientQueries, raw: Uint8Array, untilMs?: number): number {
+    const shed = untilMs === undefined ? overloaded : undefined;
     const deadlineMs = this.member.now() + message.deadlineMs;
     state.wantsReports ||= message.wantsReports === true;
     const after = message.after?.index;
     const level = after === undefined ? message.consistency : 'session';
     const needsLeader = level === 'linearizable' && this.member.options.readFrom !== 'quorum';
-    const refusal = guard?.admit() ?? (needsLeader ? this.cutOffRefusal() : undefined);
+    const refusal = shed ?? guard?.admit() ?? (needsLeader ? this.cutOffRefusal() : undefined);
     let token = message.first;
     let start = 0;
     for (const length of message.lengths) {
+      if (guard !== undefined && token > message.first && this.member.now() >= (untilMs ?? Infinity)) break;
       const sent = raw.subarray(start, start + length);
       if (refusal === undefined && this.polls?.handler.isPoll(sent) === true && this.hasCredit(state, length)) {
         if (!queries.expects(token)) this.polls.take({ guard, queries }, token, sent);
@@ -270,7 +290,7 @@ export class NativeClientServer<M> {
       start += length;
       token += 1;
     }
-    return true;
+    return token - message.first;
   }
 
   /** A client that is told at once can turn to a member that has a leader, instead of waiting for its stall timeout. */

@@ -19,7 +19,7 @@ export class CallerCommands<M> {
   }
 
   /** Implements `ReplicaHooks.execute`. */
-  submit(command: Uint8Array, deadlineMs: number, options: ExecuteOptions | undefined, done: Done): () => void {
+  submit(command: Uint8Array, deadlineMs: number, options: ExecuteOptions | undefined, done: Done, slackMs?: number): () => void {
     const { proposals, tenures } = this;
     const text = options?.id;
     checkBytes(command, 'command');
@@ -41,6 +41,7 @@ export class CallerCommands<M> {
       id,
       isFenced: tenure !== undefined,
       deadlineMs,
+      slackMs,
       receiver,
       token: 0,
     });

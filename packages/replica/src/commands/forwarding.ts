@@ -10,7 +10,16 @@ import type { BatchSequences } from './run-builder.ts';
 interface ForwardedBatch {
   readonly token: number;
   readonly link: LinkId;
-  readonly sequences: BatchSequences;
+  /** Has 0 in place of each command that was refused with a part of the batch. */
+  sequences: BatchSequences;
+}
+
+/** The commands of a received batch at the positions from `from` up to, but not including, `to`. */
+export interface BatchPart {
+  readonly link: LinkId;
+  readonly message: Forward;
+  readonly from: number;
+  readonly to: number;
 }
 
 /** A forwarded command for which `StateMachine.prepare` failed: its position in the batch, and the error text. */
@@ -65,13 +74,17 @@ export class Forwarding<M> {
     return transport.queuedBytes(link) < limits.core.windowBytes;
   }
 
-  send(link: LinkId, sequences: BatchSequences, batch: { lengths: readonly number[]; body: readonly Uint8Array[] }): void {
+  send(
+    link: LinkId,
+    sequences: BatchSequences,
+    batch: { lengths: readonly number[]; timeoutsMs: readonly number[]; body: readonly Uint8Array[] },
+  ): void {
     const token = this.nextToken++;
     this.dispatched.push({ token, link, sequences });
     this.links.sendRuntime(
       link,
       'log',
-      { kind: 'forward', token, lengths: batch.lengths, hearsUnprepared: true },
+      { kind: 'forward', token, lengths: batch.lengths, hearsUnprepared: true, timeoutsMs: batch.timeoutsMs },
       batch.body,
       this.member.protocols.eraNumber,
     );
@@ -95,13 +108,25 @@ export class Forwarding<M> {
   }
 
   /** Removes and returns the outstanding batches that a refusal covers. */
-  takeRefused(link: LinkId, { token, forGood }: ForwardRefused): readonly BatchSequences[] {
+  takeRefused(link: LinkId, { token, forGood, part }: ForwardRefused): readonly BatchSequences[] {
+    if (part !== undefined) return this.takePart(link, token, part);
     if (forGood === true) this.refusing.add(link);
     const isRefused = (batch: ForwardedBatch): boolean =>
       batch.link === link && (forGood === true ? batch.token >= token : batch.token === token);
     const refused = this.dispatched.filter(isRefused);
     this.dispatched = this.dispatched.filter((batch) => !isRefused(batch));
     return refused.map(({ sequences }) => sequences);
+  }
+
+  /** The commands will be sent again, so a repeated or late message about this batch must not touch them. */
+  private takePart(link: LinkId, token: number, { from, to }: Pick<BatchPart, 'from' | 'to'>): readonly BatchSequences[] {
+    const batch = this.dispatched.find((dispatched) => dispatched.token === token && dispatched.link === link);
+    if (batch === undefined) return [];
+    const { sequences } = batch;
+    const kept = Float64Array.from({ length: sequences.count }, (_, position) => sequenceAt(sequences, position));
+    const list = kept.slice(from, to);
+    batch.sequences = { ...sequences, list: kept.fill(0, from, to) };
+    return [{ ...sequences, count: list.length, list }];
   }
 
   /**
@@ -123,9 +148,12 @@ export class Forwarding<M> {
     }
   }
 
-  refuse(link: LinkId, token: number, code: ConsensusErrorCode): void {
+  refuse({ link, message: { token, lengths, timeoutsMs }, from, to }: BatchPart, code: ConsensusErrorCode): void {
     this.member.counters.refused += 1;
-    this.links.sendRuntime(link, 'log', { kind: 'forward-refused', token, code, leader: this.member.role?.leader }, []);
+    const refusal = { kind: 'forward-refused', token, code, leader: this.member.role?.leader } as const;
+    if (to - from === lengths.length) this.links.sendRuntime(link, 'log', refusal, []);
+    // An older member would send the whole batch again. It is not told, so its callers get the outcome `unknown`.
+    else if (timeoutsMs !== undefined) this.links.sendRuntime(link, 'log', { ...refusal, part: { from, to } }, []);
   }
 
   /**

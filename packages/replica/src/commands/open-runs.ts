@@ -1,5 +1,5 @@
 import { invariant } from '@quorate/interface';
-import type { LinkId } from '@quorate/interface';
+import type { BatchPart } from './forwarding.ts';
 import type { BatchSequences } from './run-builder.ts';
 
 /** A batch of commands that the core has received, and not yet reported as appended or rejected. */
@@ -13,8 +13,7 @@ export interface OpenRun {
    * activates a version.
    */
   readonly own: BatchSequences | undefined;
-  readonly link: LinkId;
-  readonly token: number;
+  readonly forwarded: BatchPart | undefined;
   /** Set only for a version activation or a seal, which have no caller. */
   readonly onRejected?: (() => void) | undefined;
 }

@@ -6,17 +6,23 @@ import type { Uses } from '../components.ts';
 import type { Patches } from '../deploys/application.ts';
 import type { Features } from '../features/features.ts';
 import type { Member } from '../member.ts';
+import type { PeerLinks } from '../peers/links.ts';
+import { lateText } from './backlog.ts';
 import { type Call, CallOrder } from './call-order.ts';
+import { LongCalls, longCallText } from './long-calls.ts';
 import { prepareCommand, type PrepareParts } from './prepare-command.ts';
 
 export type PatchParts<M> = PrepareParts<M> & {
   readonly member: Member<M>;
   readonly apply: Uses<Apply<M>, 'sessions' | 'commandIds' | 'tenure'>;
   readonly features: Uses<Features<M>, 'entryObstacle'>;
+  readonly links: PeerLinks;
 };
 
 /** Stands for a command that was not run. The interpreter answers it as a repetition, or else has it sent again. */
 const notRun = new Uint8Array(0);
+const tooLong = { code: 'E_STATE_MACHINE', text: longCallText } as const;
+const tooLate = { code: 'E_TIMEOUT', text: lateText } as const;
 
 /**
  * Lets the leader run mutations, each on the state that the patches before it will leave. Such a chain of patches begins on a settled leader
@@ -24,6 +30,7 @@ const notRun = new Uint8Array(0);
  */
 export class PatchProposals<M> {
   readonly order: CallOrder<M>;
+  readonly longCalls: LongCalls<M>;
   private readonly parts: PatchParts<M>;
   private readonly patches: Patches;
   private readonly reader = new EnvelopeReader();
@@ -32,6 +39,8 @@ export class PatchProposals<M> {
   private role: RoleChange | undefined;
   /** True once a command has been put off. Those behind it must not overtake it, so the chain ends. */
   private isFull = false;
+  /** True if `reader` holds a call that has run since the last `ran`. */
+  private hasRun = false;
   private chains = 0;
   private ordinal = 0;
   private index = 0;
@@ -40,6 +49,7 @@ export class PatchProposals<M> {
     this.parts = parts;
     this.patches = patches;
     this.order = new CallOrder(parts.member);
+    this.longCalls = new LongCalls(parts.member, parts.links);
   }
 
   /** False while the functions of existing data run as commands, because a member could not read a patch. */
@@ -80,8 +90,17 @@ export class PatchProposals<M> {
     if (this.reader.read(raw, raw.length - (lengths.at(-1) ?? 0), raw.length) === 'ok') this.order.putOff(this.reader);
   }
 
+  /** True if a late command of this kind fails through the log. A gap in a session would make its client send the command again. */
+  logsLate(kind: number | undefined): boolean {
+    return kind === envelopeKinds.sessionCommand && this.patches.isOpen;
+  }
+
   /** Returns the patch that the leader must propose for the command in a stamped envelope. */
-  prepare(envelope: Uint8Array, { clusterMs, wallMs }: Pick<Stamp, 'clusterMs' | 'wallMs'>): Uint8Array | ConsensusError {
+  prepare(
+    envelope: Uint8Array,
+    { clusterMs, wallMs }: Pick<Stamp, 'clusterMs' | 'wallMs'>,
+    isLate: boolean,
+  ): Uint8Array | ConsensusError {
     const { member, apply } = this.parts;
     const { reader, patches } = this;
     const obstacle = patches.isOpen ? undefined : this.obstacle();
@@ -97,11 +116,20 @@ export class PatchProposals<M> {
     // Entries of the replica may come between, so these numbers are lower bounds. They still increase along the log.
     const [ordinal, index] = [Math.max(this.ordinal, apply.ordinal) + 1, Math.max(this.index, apply.applied) + 1];
     const stamp = { clusterMs, wallMs, ordinal, index };
+    // The refusal goes through the log like an exception, so it uses up the call's id or number, and no other attempt can commit.
+    patches.refuse(this.longCalls.has(reader) ? tooLong : isLate ? tooLate : undefined);
+    this.hasRun = true;
     const patch = prepareCommand(this.parts, reader.command(), stamp);
     if (patch instanceof ConsensusError) return patch;
     [this.ordinal, this.index] = [ordinal, index];
     patches.proposed(claim === undefined ? undefined : this.claim(claim, reader.sessionSequence));
     return patch;
+  }
+
+  /** Takes the duration of the latest command, whether or not it has reached `prepare`. */
+  ran(durationMs: number): void {
+    if (this.hasRun) this.longCalls.ran(this.reader, durationMs);
+    this.hasRun = false;
   }
 
   private obstacle(): string | undefined {

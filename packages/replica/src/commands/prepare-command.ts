@@ -31,6 +31,6 @@ export function prepareCommand<M>(
 }
 
 /** The leader's refusals of single commands travel as texts. These keep their code, and all others are failures of `prepare`. */
-export function keepsCode(code: string | undefined): code is 'E_QUOTA' | 'E_VERSION' {
-  return code === 'E_QUOTA' || code === 'E_VERSION';
+export function keepsCode(code: string | undefined): code is 'E_QUOTA' | 'E_VERSION' | 'E_TIMEOUT' {
+  return code === 'E_QUOTA' || code === 'E_VERSION' || code === 'E_TIMEOUT';
 }

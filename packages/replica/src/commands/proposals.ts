@@ -1,5 +1,5 @@
-import { at, ConsensusError, invariant, payloadBytes } from '@quorate/interface';
-import type { ConsensusErrorCode, Forward, Index, LinkId, RejectReason } from '@quorate/interface';
+import { at, invariant, payloadBytes } from '@quorate/interface';
+import type { ConsensusError, ConsensusErrorCode, Index, LinkId, RejectReason } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
 import type { Ending, Uses } from '../components.ts';
 import { applicationOf } from '../deploys/application.ts';
@@ -7,38 +7,35 @@ import type { EngineWatch } from '../disk-health/engine-watch.ts';
 import { featureOfEntry } from '../features/feature-table.ts';
 import type { Features } from '../features/features.ts';
 import type { ClusterClock } from '../time/cluster-clock.ts';
-import { CommandSlab, ensureOwnBytes } from './command-slab.ts';
+import type { PeerLinks } from '../peers/links.ts';
+import { Backlog } from './backlog.ts';
+import { ensureOwnBytes } from './command-slab.ts';
 import { InDoubtCommands } from './in-doubt-commands.ts';
-import {
-  envelopeBytes,
-  envelopeKinds,
-  EnvelopeStamper,
-  isLeaderOnly,
-  ownEntry,
-  patchEnvelopeVersion,
-  principalOf,
-  writeEnvelope,
-} from '../apply/envelope.ts';
+import { envelopeBytes, envelopeKinds, isLeaderOnly, ownEntry, principalOf, writeEnvelope } from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
+import type { ForwardedFrame } from './forwarded-batches.ts';
+import { timeoutAt, timeoutsOf } from './forwarded-timeouts.ts';
 import type { FailedPrepare } from './forwarding.ts';
 import { commandOverheadBytes } from '../memory/memory-gate.ts';
 import { OpenRuns } from './open-runs.ts';
 import type { OpenRun } from './open-runs.ts';
 import { type PatchParts, PatchProposals } from './patch-proposals.ts';
-import { isChecked, preloadOwn, preloads } from './preloading.ts';
-import { keepsCode, prepareCommand } from './prepare-command.ts';
+import { preloadOwn, preloads } from './preloading.ts';
+import { keepsCode } from './prepare-command.ts';
 import { refusalCodes, type RefusalParts, Refusals } from './refusals.ts';
-import { sequenceAt, RunBuilder, SequenceList } from './run-builder.ts';
+import { sequenceAt, SequenceList } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
+import { Staging } from './staging.ts';
 import { flagsOf } from './submission.ts';
 import type { Submission } from './submission.ts';
 import { waiterFlags, type Waiters, waiterStates } from './waiters.ts';
 
 /** The components of the member that `Proposals` uses. */
-export interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt'> {
+export interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt' | 'backlog' | 'patches'> {
   readonly features: Uses<Features<M>, 'obstacle' | 'entryObstacle'>;
   readonly clock: ClusterClock;
-  readonly apply: PatchParts<M>['apply'];
+  readonly apply: PatchParts<M>['apply'] & { readonly msPerEntry: number };
+  readonly links: RefusalParts<M>['links'] & PeerLinks;
   /** Defined if the state is on disk. */
   readonly engineWatch: Pick<EngineWatch<M>, 'preloaded'> | undefined;
 }
@@ -57,14 +54,13 @@ export class Proposals<M> {
   readonly waiters: Waiters;
   readonly refusals: Refusals<M>;
   readonly inDoubt: InDoubtCommands<M>;
+  readonly backlog: Backlog<M>;
   readonly parts: ProposalParts<M>;
   /** Defined if the state has mutations. */
   readonly patches: PatchProposals<M> | undefined;
   /** The index of the last command that this member has appended as the leader. */
   appendedUpTo: Index = 0;
-  private slab: CommandSlab;
-  private stamper = new EnvelopeStamper();
-  private builder: RunBuilder;
+  private staging: Staging<M>;
   private batch = new SequenceList();
   private readonly runs = new OpenRuns();
   private nextId = 1;
@@ -80,21 +76,19 @@ export class Proposals<M> {
 
   constructor(parts: ProposalParts<M>) {
     this.parts = parts;
-    this.slab = new CommandSlab(parts.member.share && smallSlabBytes);
     this.waiters = parts.waiters;
     const patches = applicationOf(parts.member.options.stateMachine)?.patches;
     this.patches = patches?.areMade === true ? new PatchProposals(parts, patches) : undefined;
+    this.backlog = new Backlog(parts, this.runs);
     this.inDoubt = new InDoubtCommands(parts.member, this.waiters);
-    this.refusals = new Refusals({ inDoubt: this.inDoubt, ...parts });
-    this.builder = new RunBuilder(parts.member.options.host.crc32);
+    this.refusals = new Refusals({ inDoubt: this.inDoubt, backlog: this.backlog, patches: this.patches, ...parts });
+    this.staging = new Staging(parts, this.patches, parts.member.share && smallSlabBytes);
   }
 
   /** Frees the buffers that have grown with the load, and lets go of the last commands. Called between batches. */
   trim(): void {
-    const { member, forwarding } = this.parts;
-    this.slab = new CommandSlab(smallSlabBytes);
-    this.stamper = new EnvelopeStamper();
-    this.builder = new RunBuilder(member.options.host.crc32);
+    const { forwarding } = this.parts;
+    this.staging = new Staging(this.parts, this.patches, smallSlabBytes);
     this.batch = new SequenceList();
     this.waiters.trim();
     forwarding.trim(this.waiters.lowest);
@@ -114,9 +108,10 @@ export class Proposals<M> {
     const principal = submission.id && principalOf(submission.id);
     const headBytes = envelopeBytes(submission.kind) + (principal?.length ?? 0);
     const length = headBytes + command.length;
-    this.slab.reserve(length);
-    const start = this.slab.start;
-    writeEnvelope(this.slab.view, start, {
+    const { slab } = this.staging;
+    slab.reserve(length);
+    const start = slab.start;
+    writeEnvelope(slab.view, start, {
       kind: submission.kind,
       origin: member.options.self,
       incarnation: member.identity?.incarnation ?? 0,
@@ -125,13 +120,14 @@ export class Proposals<M> {
       number: submission.number ?? 0,
       principal,
     });
-    this.slab.chunk.set(command, start + headBytes);
+    slab.chunk.set(command, start + headBytes);
     this.waiters.add({
       receiver: submission.receiver,
       token: submission.token,
       deadlineMs: submission.deadlineMs,
+      wantedUntilMs: submission.deadlineMs - (submission.slackMs ?? 0),
       flags: flagsOf(submission),
-      chunk: this.slab.chunk,
+      chunk: slab.chunk,
       start,
       length,
     });
@@ -144,6 +140,7 @@ export class Proposals<M> {
   observe(now: number): void {
     this.inDoubt.update(now);
     this.refusals.observe(now);
+    this.backlog.observe(now);
     const { member, apply } = this.parts;
     const { lowest, firstWaiting } = this.waiters;
     if (member.leading ? this.runs.list.length === 0 && apply.applied >= this.appendedUpTo : lowest >= firstWaiting)
@@ -158,24 +155,36 @@ export class Proposals<M> {
   /** Proposes the queued commands, or forwards them to the leader if there is one. Called once per turn. */
   flush(now: number): void {
     const { member, forwarding } = this.parts;
-    if (!this.waiters.hasWaiting || now < this.holdUntilMs) return;
+    if (!this.waiters.hasWaiting || now < this.holdUntilMs) return this.backlog.drained('own');
     this.isLoading = false;
-    if (member.leading) {
-      const untilMs = preloads(this.parts) ? member.now() + member.options.limits.sliceMs : undefined;
-      while (this.waiters.hasWaiting && this.collect(member.memory.beginBatch(true), untilMs)) this.propose(now);
-      if (this.isLoading) member.request();
-      // The rest waits until the commands in flight have shown how much memory they need.
-      else if (this.waiters.hasWaiting) this.holdUntilMs = now + memoryRetryMs;
-      return;
-    }
+    if (member.leading) return this.proposeOwnCallers(now);
+    this.backlog.drained('own');
     const link = forwarding.leaderLink();
     if (link === undefined) return;
     if (this.patches?.order.awaitsReturns(this.waiters, now) !== true)
       while (this.waiters.hasWaiting && forwarding.hasRoom(link) && this.collect(member.memory.beginBatch(true)))
-        this.forward(link);
+        this.forward(link, now);
     // No event reports when the link's send queue has room again, so poll.
     if (this.waiters.hasWaiting)
       this.holdUntilMs = now + (forwarding.hasRoom(link) ? memoryRetryMs : member.options.limits.retryMs);
+  }
+
+  private proposeOwnCallers(now: number): void {
+    const { member } = this.parts;
+    const { waiters } = this;
+    const backlog = this.backlog.isNeeded ? this.backlog : undefined;
+    if (backlog?.begin('own') === false) return;
+    const untilMs = preloads(this.parts) ? member.now() + member.options.limits.sliceMs : undefined;
+    while (waiters.hasWaiting && this.collect(member.memory.beginBatch(true), untilMs)) {
+      if (untilMs !== undefined) backlog?.loaded();
+      this.propose(now, backlog);
+      if (backlog?.isUsedUp === true) break;
+    }
+    const isCutShort = waiters.hasWaiting && backlog?.isUsedUp === true;
+    backlog?.end('own', isCutShort);
+    if (this.isLoading) member.request();
+    // The rest waits until the commands in flight have shown how much memory they need.
+    else if (waiters.hasWaiting && !isCutShort) this.holdUntilMs = now + memoryRetryMs;
   }
 
   /** Collects the next queued commands into `batch`, up to the size of one frame. Returns false if there are none. */
@@ -202,7 +211,7 @@ export class Proposals<M> {
     return true;
   }
 
-  private propose(now: number): void {
+  private propose(now: number, backlog: Backlog<M> | undefined): void {
     const { member, clock } = this.parts;
     const { waiters, batch } = this;
     const stamp = { clusterMs: clock.stamp(now), wallMs: member.options.host.wallMs() };
@@ -212,15 +221,23 @@ export class Proposals<M> {
     for (let i = 0; i < length; i++) {
       const sequence = batch.at(i);
       const slot = sequence & waiters.mask;
-      ensureOwnBytes(waiters, this.slab, slot);
+      if (backlog?.isUsedUp === true) {
+        waiters.firstWaiting = sequence;
+        break;
+      }
+      // The callback of an earlier command that has failed may have withdrawn this one.
+      if (waiters.states[slot] !== waiterStates.waiting) continue;
+      if (backlog?.isLate(waiters.wantedUntil[slot] as number) === true && this.refusals.dropLate(sequence)) continue;
+      ensureOwnBytes(waiters, this.staging.slab, slot);
       const chunk = waiters.chunks[slot] as Uint8Array;
-      const error = this.addStamped(
+      const error = this.staging.addStamped(
         chunk,
         waiters.starts[slot] as number,
         waiters.lengths[slot] as number,
         stamp,
         waiters.flags[slot],
       );
+      if (backlog !== undefined) this.ran();
       if (error !== undefined) {
         this.refusals.unprepared(sequence, error);
         continue;
@@ -228,70 +245,42 @@ export class Proposals<M> {
       waiters.markDispatched(slot);
       batch.push(sequence);
     }
-    if (batch.length > 0) this.proposeRun({ own: batch.keep(), link: 0, token: 0 });
+    if (batch.length > 0) this.proposeRun({ own: batch.keep(), forwarded: undefined });
   }
 
-  /**
-   * Stamps one command in place, lets the state machine prepare it, and adds it to the batch. Returns an error if `prepare`
-   * fails, the command would enlarge a full state, or a member could not read it.
-   */
-  private addStamped(
-    chunk: Uint8Array,
-    start: number,
-    length: number,
-    stamp: { clusterMs: number; wallMs: number },
-    flags = 0,
-  ): ConsensusError | undefined {
-    const { member, features, disk } = this.parts;
-    const isLimited = member.memory.isFull || disk.isLimiting;
-    const { memory } = member;
-    const prepares = member.options.stateMachine.prepare !== undefined;
-    this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
-    const kind = chunk[start + 1] as EnvelopeKind;
-    const feature = featureOfEntry[kind];
-    const obstacle = feature && features.entryObstacle(feature);
-    if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
-    if (!(prepares || isLimited) || !isChecked(kind, flags)) {
-      memory.proposed(length - envelopeBytes(kind));
-      this.builder.add(chunk, start, length);
-      return undefined;
-    }
-    const envelope = chunk.subarray(start, start + length);
-    const headBytes = this.parts.forwarding.commandAt(envelope);
-    const command = chunk.subarray(start + headBytes, start + length);
-    const patch = this.patches?.isOn === true ? this.patches.prepare(envelope, stamp) : undefined;
-    const prepared = patch ?? prepareCommand(this.parts, command, stamp);
-    if (prepared instanceof ConsensusError) return prepared;
-    memory.proposed(prepared.length);
-    if (prepared === command) {
-      this.builder.add(chunk, start, length);
-      return undefined;
-    }
-    this.slab.reserve(headBytes + prepared.length);
-    this.slab.chunk.set(chunk.subarray(start, start + headBytes), this.slab.start);
-    if (patch !== undefined) this.slab.chunk[this.slab.start] = patchEnvelopeVersion;
-    this.slab.chunk.set(prepared, this.slab.start + headBytes);
-    this.builder.add(this.slab.chunk, this.slab.start, headBytes + prepared.length);
-    return undefined;
+  private ran(): void {
+    const durationMs = this.backlog.ran();
+    this.patches?.ran(durationMs);
   }
 
-  /**
-   * Proposes commands that another member has forwarded. `raw` is the validated content of the frame, and is stamped in place.
-   */
-  proposeForwarded(link: LinkId, { token, lengths, hearsUnprepared }: Forward, raw: Uint8Array): void {
+  /** Proposes the rest of a validated batch, which is stamped in place. If `isSliced`, it stops when the backlog's slice is used up. */
+  proposeForwarded(frame: ForwardedFrame, isSliced: boolean): void {
     const { member, clock, forwarding } = this.parts;
+    const { link, message, raw, count: from } = frame;
+    const { token, lengths } = message;
+    const backlog = isSliced ? this.backlog : undefined;
     const stamp = { clusterMs: clock.stamp(member.now()), wallMs: member.options.host.wallMs() };
     const unprepared: FailedPrepare[] = [];
-    let start = 0;
-    lengths.forEach((length, position) => {
-      const error = this.addStamped(raw, start, length, stamp);
-      if (error !== undefined) unprepared.push({ position, why: keepsCode(error.code) ? error.message : textOf(error) });
-      start += length;
-    });
+    let late: ConsensusError | undefined;
+    for (; frame.count < lengths.length; frame.count += 1) {
+      if (backlog?.isUsedUp === true) break;
+      const length = lengths[frame.count] as number;
+      const isLate = backlog?.isLate(frame.arrivedMs + timeoutAt(message, frame.count)) === true;
+      const isDropped = isLate && this.patches?.logsLate(raw[frame.start + 1]) !== true;
+      const flags = isLate ? waiterFlags.late : 0;
+      const error = isDropped
+        ? (late ??= this.backlog.lateError())
+        : this.staging.addStamped(raw, frame.start, length, stamp, flags);
+      if (backlog !== undefined && !isDropped) this.ran();
+      if (error !== undefined)
+        unprepared.push({ position: frame.count, why: keepsCode(error.code) ? error.message : textOf(error) });
+      frame.start += length;
+    }
     this.lastForwarder = link;
-    if (unprepared.length < lengths.length) this.proposeRun({ own: undefined, link, token });
+    const forwarded = { link, message, from, to: frame.count };
+    if (unprepared.length < frame.count - from) this.proposeRun({ own: undefined, forwarded });
     // An older member is not told, so its callers time out instead.
-    if (unprepared.length > 0 && hearsUnprepared === true) forwarding.reportPrepareFailures(link, token, unprepared);
+    if (unprepared.length > 0 && message.hearsUnprepared === true) forwarding.reportPrepareFailures(link, token, unprepared);
   }
 
   /** Proposes an entry of the replica itself at once, ahead of the queued commands and regardless of load. Its `sessionCommand` carries only the time. */
@@ -304,24 +293,24 @@ export class Proposals<M> {
     const sequence = Number.MAX_SAFE_INTEGER - this.nextId;
     const origin = { origin: member.options.self, incarnation: member.identity?.incarnation ?? 0, sequence };
     const bytes = ownEntry({ kind, ...origin, number }, command);
-    this.stamper.stamp(bytes, clock.stamp(member.now()), member.options.host.wallMs(), 0);
+    this.staging.stamper.stamp(bytes, clock.stamp(member.now()), member.options.host.wallMs(), 0);
     member.memory.proposed(command.length);
-    this.builder.add(bytes, 0, bytes.length);
-    this.proposeRun({ own: undefined, link: 0, token: 0, onRejected });
+    this.staging.builder.add(bytes, 0, bytes.length);
+    this.proposeRun({ own: undefined, forwarded: undefined, onRejected });
   }
 
-  private proposeRun({ own, link, token, onRejected }: Omit<OpenRun, 'firstId' | 'count' | 'bytes' | 'reported'>): void {
+  private proposeRun({ own, forwarded, onRejected }: Omit<OpenRun, 'firstId' | 'count' | 'bytes' | 'reported'>): void {
     const { member } = this.parts;
-    const payloads = this.builder.finish();
+    const payloads = this.staging.builder.finish();
     const { count, body, ends, checksums } = payloads;
     const firstId = this.nextId;
     this.nextId += count;
-    this.runs.list.push({ firstId, count, bytes: payloadBytes(payloads), reported: 0, own, link, token, onRejected });
+    this.runs.list.push({ firstId, count, bytes: payloadBytes(payloads), reported: 0, own, forwarded, onRejected });
     member.counters.proposed += count;
     member.step({ type: 'propose', run: { firstId, count, body, ends, checksums } });
   }
 
-  private forward(link: LinkId): void {
+  private forward(link: LinkId, now: number): void {
     const { waiters, batch } = this;
     const { member } = this.parts;
     const lengths: number[] = [];
@@ -342,13 +331,14 @@ export class Proposals<M> {
       const length = waiters.lengths[slot] as number;
       lengths.push(length);
       member.memory.proposed(length);
-      this.builder.add(chunk, start, length);
+      this.staging.builder.add(chunk, start, length);
       waiters.markDispatched(slot);
       batch.push(sequence);
     }
     if (batch.length === 0) return;
     member.counters.forwarded += batch.length;
-    this.parts.forwarding.send(link, batch.keep(), { lengths, body: this.builder.finish().body });
+    const timeoutsMs = timeoutsOf(waiters, batch, now);
+    this.parts.forwarding.send(link, batch.keep(), { lengths, timeoutsMs, body: this.staging.builder.finish().body });
     this.parts.forwarding.trim(waiters.lowest);
   }
 
@@ -379,8 +369,8 @@ export class Proposals<M> {
   rejected(first: number, count: number, reason: RejectReason): void {
     this.patches?.endChain();
     this.runs.report(first, count, (run, from, to) => {
-      if (run.onRejected !== undefined) run.onRejected();
-      else if (run.own === undefined) this.parts.forwarding.refuse(run.link, run.token, refusalCodes[reason]);
+      if (run.forwarded !== undefined) this.parts.forwarding.refuse(run.forwarded, refusalCodes[reason]);
+      else if (run.own === undefined) run.onRejected?.();
       else for (let id = from; id < to; id++) this.neverAppended(sequenceAt(run.own, id - run.firstId), refusalCodes[reason]);
     });
   }

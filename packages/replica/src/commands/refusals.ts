@@ -6,7 +6,9 @@ import type { Uses } from '../components.ts';
 import { stalledAdvice } from '../disk-health/disk-health.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Links } from '../peers/links.ts';
+import type { Backlog } from './backlog.ts';
 import type { InDoubtCommands } from './in-doubt-commands.ts';
+import type { PatchProposals } from './patch-proposals.ts';
 import type { Forwarding } from './forwarding.ts';
 import { LoadLimit } from './load-limit.ts';
 import type { Member } from '../member.ts';
@@ -38,6 +40,8 @@ export interface RefusalParts<M> {
   readonly writer: Uses<JournalWriter<M>, 'isBehind'>;
   readonly links: Uses<Links<M>, 'causes'>;
   readonly inDoubt: InDoubtCommands<M>;
+  readonly backlog: Uses<Backlog<M>, 'exists' | 'lateError'>;
+  readonly patches: Uses<PatchProposals<M>, 'logsLate'> | undefined;
 }
 
 /**
@@ -190,6 +194,26 @@ export class Refusals<M> {
     this.load.abandon(waiters.bytesTaken - waiters.bytes - endedBytes);
   }
 
+  /** Handles a waiting command that the leader could not answer by its deadline. Returns false if it must be proposed all the same. */
+  dropLate(sequence: number): boolean {
+    const { member, waiters, backlog } = this.parts;
+    if (this.markLate(sequence)) return false;
+    member.counters.timedOut += 1;
+    this.load.abandon(at(waiters.lengths, sequence & waiters.mask));
+    this.unprepared(sequence, backlog.lateError());
+    return true;
+  }
+
+  private markLate(sequence: number): boolean {
+    const { member, waiters, patches } = this.parts;
+    const slot = sequence & waiters.mask;
+    if (patches?.logsLate(waiters.chunks[slot]?.[at(waiters.starts, slot) + 1]) !== true) return false;
+    waiters.flags[slot] = at(waiters.flags, slot) | waiterFlags.late;
+    // The deadline now only ends the wait if the answer never comes.
+    waiters.postpone(slot, member.now() + member.options.limits.requestTimeoutMs);
+    return true;
+  }
+
   /** Fails all commands, because the member is stopping. */
   giveUpAll(why: string): void {
     for (const sequence of this.parts.waiters.all()) this.giveUp(sequence, why);
@@ -201,10 +225,14 @@ export class Refusals<M> {
   }
 
   private giveUp(sequence: number, why: string): void {
-    const { member, waiters } = this.parts;
+    const { member, waiters, backlog } = this.parts;
     const stopped = member.state !== 'running';
     member.counters.timedOut += 1;
     if (waiters.isWaiting(sequence) && !waiters.isUnknown(sequence)) {
+      if (!stopped && member.leading && backlog.exists) {
+        if (!this.markLate(sequence)) this.end(sequence, backlog.lateError());
+        return;
+      }
       const code = stopped ? 'E_STOPPED' : member.role?.leader === undefined ? 'E_NO_LEADER' : 'E_TIMEOUT';
       const text = `${why} before a leader accepted the command. ${stopped ? 'Try again.' : this.parts.links.causes.advice()}`;
       this.end(sequence, member.error(code, text, 'not-applied'));

@@ -15,6 +15,8 @@ export interface Submission {
   /** True for a caller's command that has a tenure. */
   readonly isFenced?: boolean;
   readonly deadlineMs: number;
+  /** See `ClientCommands.slackMs`. */
+  readonly slackMs?: number | undefined;
   readonly receiver: Receiver;
   readonly token: number;
   /** Exempts the command from load shedding. It is meant for commands that reduce the load, or that other work depends on. */

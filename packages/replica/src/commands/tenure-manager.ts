@@ -201,7 +201,7 @@ export class TenureManager<M> implements ReplySink {
         checkCallback(run, 'run');
         if (over) return { cancel() {} };
         const armed = host.at(deadlineMs, () =>
-          member.post(() => {
+          member.callbacks.add(() => {
             if (timers.delete(timer)) member.machine.contain('a Tenure.at callback', run);
           }),
         );

@@ -38,6 +38,8 @@ export const waiterFlags = {
   inDoubt: 16,
   /** A caller's command that is `leaderOnly`. It is checked and retried like any other, but only within its tenure. */
   fenced: 32,
+  /** The command is too late to be run, but must reach the log to use up its number in a session. */
+  late: 64,
 } as const;
 
 /** A command to add to `Waiters`. `chunk` holds its envelope and bytes at `start`. */
@@ -45,6 +47,8 @@ export interface NewWaiter {
   readonly receiver: Receiver;
   readonly token: number;
   readonly deadlineMs: number;
+  /** The time after which the caller no longer waits. Default: the deadline. */
+  readonly wantedUntilMs?: number;
   readonly flags: number;
   readonly chunk: Uint8Array;
   readonly start: number;
@@ -83,6 +87,7 @@ export class Waiters {
   starts: Uint32Array = new Uint32Array(0);
   lengths: Uint32Array = new Uint32Array(0);
   chunks: (Uint8Array | undefined)[] = [];
+  wantedUntil: Float64Array = new Float64Array(0);
   mask = 0;
   private deadlines = new Float64Array(0);
   private tokens = new Float64Array(0);
@@ -129,6 +134,7 @@ export class Waiters {
     this.lengths[slot] = waiter.length;
     this.chunks[slot] = waiter.chunk;
     this.deadlines[slot] = waiter.deadlineMs;
+    this.wantedUntil[slot] = waiter.wantedUntilMs ?? waiter.deadlineMs;
     this.tokens[slot] = waiter.token;
     this.receivers[slot] = waiter.receiver;
     this.next = sequence + 1;
@@ -173,6 +179,12 @@ export class Waiters {
   requeue(sequence: number): void {
     this.states[sequence & this.mask] = waiterStates.waiting;
     this.firstWaiting = Math.min(this.firstWaiting, sequence);
+  }
+
+  /** Gives a command that is in the ring a later deadline. */
+  postpone(slot: number, deadlineMs: number): void {
+    this.deadlines[slot] = deadlineMs;
+    this.earliestMs = Math.min(this.earliestMs, deadlineMs);
   }
 
   markDispatched(slot: number): void {
@@ -267,13 +279,14 @@ export class Waiters {
   }
 
   private resize(size: number): void {
-    const { mask, states, flags, starts, lengths, deadlines, tokens, chunks, receivers } = this;
+    const { mask, states, flags, starts, lengths, deadlines, wantedUntil, tokens, chunks, receivers } = this;
     this.mask = size - 1;
     this.states = new Uint8Array(size);
     this.flags = new Uint8Array(size);
     this.starts = new Uint32Array(size);
     this.lengths = new Uint32Array(size);
     this.deadlines = new Float64Array(size);
+    this.wantedUntil = new Float64Array(size);
     this.tokens = new Float64Array(size);
     this.chunks = Array.from({ length: size }, () => undefined);
     this.receivers = Array.from({ length: size }, () => undefined);
@@ -285,6 +298,7 @@ export class Waiters {
       this.starts[to] = at(starts, from);
       this.lengths[to] = at(lengths, from);
       this.deadlines[to] = at(deadlines, from);
+      this.wantedUntil[to] = at(wantedUntil, from);
       this.tokens[to] = at(tokens, from);
       this.chunks[to] = chunks[from];
       this.receivers[to] = receivers[from];

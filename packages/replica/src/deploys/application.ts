@@ -1,4 +1,5 @@
 import type { CallLimit } from '../memory/call-limit.ts';
+import type { RecordCall } from '../user-code/call-times.ts';
 
 /** The key under which a state machine has its {@link Application}. */
 export const applicationKey: unique symbol = Symbol.for('quorate.application');
@@ -38,12 +39,20 @@ export interface Patches {
   /** Begins a chain under a name that no other chain has. */
   open(name: string, maxPatchBytes: number): void;
   close(): void;
+  /** While a reason is set, `prepare` runs no mutation, and returns a patch that fails the call. */
+  refuse(reason: RefusalReason | undefined): void;
   /** Adds the patch that `prepare` has returned last to the chain. */
   proposed(onApplied: (() => void) | undefined): void;
   /** True if a patch was made on the current state. Either `apply` or `close` must be called next. */
   follows(patch: Uint8Array, ordinal: number): boolean;
   /** Begins to hash the current state, if `history` is `patches`. */
   hash(): FrozenHash | undefined;
+}
+
+/** Why a leader does not run a mutation. */
+export interface RefusalReason {
+  readonly code: 'E_STATE_MACHINE' | 'E_TIMEOUT';
+  readonly text: string;
 }
 
 /** Has the result of `stateHashInSteps`, although patches are applied between its steps. */
@@ -58,6 +67,7 @@ export interface FrozenHash {
 export interface ApplicationContext {
   now(): number;
   warn(text: string): void;
+  readonly recordCall: RecordCall;
   /** Returns the error with which `apply` stops this member, because its code cannot follow the log. */
   versionError(text: string): Error;
   /** Returns the name of a member whose program is known to lack a type of command. */

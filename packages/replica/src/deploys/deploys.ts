@@ -25,9 +25,11 @@ export interface Deploys<M> {
 export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
   const { member, apply, features } = parts;
   const application = applicationOf(member.options.stateMachine);
+  const warn = (text: string): void => member.log('warn', text);
   application?.attach({
     now: () => member.now(),
-    warn: (text) => member.log('warn', text),
+    warn,
+    recordCall: member.userTime.calls.recorder(application.name, member.options.limits.sliceMs, warn),
     versionError: (text) => new MemberStop(failure('E_VERSION', text, 70)),
     memberLacking: (type) => features.memberLacking(type),
     // Commands with ids came with Preview 5.

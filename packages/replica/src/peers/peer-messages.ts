@@ -3,6 +3,7 @@ import type { StateComparison } from '../apply/state-comparison.ts';
 import type { NativeClientServer } from '../clients/native-client-server.ts';
 import type { ForwardedBatches } from '../commands/forwarded-batches.ts';
 import type { Forwarding } from '../commands/forwarding.ts';
+import { longCallToken } from '../commands/long-calls.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Uses } from '../components.ts';
 import type { UpgradeTrials } from '../deploys/upgrade-trials.ts';
@@ -26,7 +27,7 @@ interface MessageParts<M> {
   readonly clientServer: Uses<NativeClientServer<M>, 'logAdvances'> | undefined;
   readonly forwarding: Uses<Forwarding<M>, 'takeRefused' | 'isNew' | 'linkDown' | 'check'>;
   readonly forwarded: ForwardedBatches<M>;
-  readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'refusals' | 'lost'>;
+  readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'refusals' | 'lost' | 'patches'>;
   readonly reads: Uses<Reads<M>, 'confirm'>;
   readonly serve: SnapshotServe<M>;
   readonly pull: Uses<SnapshotPull<M>, 'chunk' | 'progress' | 'linkUp' | 'linkDown'>;
@@ -53,6 +54,7 @@ export class PeerMessages<M> implements LinkListener {
     versions.linkUp(peer);
     this.parts.trials?.cancel();
     this.parts.time.tell(peer);
+    this.parts.proposals.patches?.longCalls.tell(peer);
     eras?.announce(peer);
     membership.announceMembers(peer);
     membership.silences.forget(peer);
@@ -90,13 +92,14 @@ export class PeerMessages<M> implements LinkListener {
       case 'forward': {
         if (!forwarding.check(peer, message, raw)) return false;
         if (!forwarding.isNew(link, message.token)) return true;
-        forwarded.take({ link, message, raw });
+        forwarded.take(link, message, raw);
         return true;
       }
       case 'forward-refused':
         for (const sequences of forwarding.takeRefused(link, message)) proposals.refused(link, sequences, message.code);
         return true;
       case 'unprepared':
+        if (message.token === longCallToken) return proposals.patches?.longCalls.receive(raw) !== false;
         return proposals.refusals.unpreparedByLeader(link, message, raw);
       case 'snapshot-read':
         serve.read(link, message);

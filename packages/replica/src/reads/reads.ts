@@ -11,7 +11,6 @@ import type { Member } from '../member.ts';
 import type { Receiver } from '../commands/waiters.ts';
 import { BufferedAnswers } from './buffered-answers.ts';
 import { PacedReads } from './paced-reads.ts';
-import type { PacedMachine } from './paced-reads.ts';
 
 /**
  * A sentinel request that is never passed to the state machine. Its empty result only signals that a read of the requested level
@@ -92,12 +91,10 @@ export class Reads<M> {
   private lowestIndex = Number.POSITIVE_INFINITY;
   /** The number of reads that are waiting to be served. */
   private unserved = 0;
-  /** The time that local reads of a state on disk have taken since the last turn. Beyond a time slice, they wait for the next. */
-  private diskMs = 0;
   private readonly streamed: StreamedAnswers<M>;
   private readonly buffered: BufferedAnswers<M>;
-  /** Undefined until the first read that needs it. */
-  private paced: PacedReads<M> | undefined;
+  /** Undefined until the first read. */
+  private paced: PacedReads<M, PendingRead> | undefined;
 
   constructor(member: Member<M>, apply: AppliedState, readiness: Readiness<M>) {
     this.member = member;
@@ -134,8 +131,8 @@ export class Reads<M> {
     if (notRunning !== undefined) return this.fail(query, notRunning);
     member.counters.reads += 1;
     const after = query.after ?? 0;
-    if (level !== 'linearizable' && this.mayServe && after <= this.applied && this.hasDiskTime) {
-      this.timed(() => this.answerNow(query, query.request, level));
+    if (level !== 'linearizable' && this.mayServe && after <= this.applied && this.paced?.isBehind !== true) {
+      this.answerSoon(query, level);
       return;
     }
     if (member.diskHealth.isStalled) return this.fail(query, member.error('E_NO_LEADER', stalledAdvice, 'not-applied'));
@@ -213,7 +210,6 @@ export class Reads<M> {
 
   /** Serves every read whose index is applied, in order of arrival. */
   answer(): void {
-    this.diskMs = 0;
     this.paced?.proceed();
     if (this.applied >= this.lowestAfter && this.mayServe) this.serveWaitingLocal();
     if (this.apply.applied < this.lowestIndex) return;
@@ -223,7 +219,6 @@ export class Reads<M> {
     this.lowestIndex = Number.POSITIVE_INFINITY;
     for (const { index } of this.rounds) if (index !== undefined) this.lowestIndex = Math.min(this.lowestIndex, index);
     if (ready.length > 0) this.member.replay.pass();
-    if (this.member.share !== undefined) return this.serveSlice(ready);
     for (const round of ready) {
       // The lease may have expired while apply was catching up, so check the clock just before serving.
       if (this.member.now() >= round.validUntilMs) this.gather(round.queries);
@@ -231,48 +226,14 @@ export class Reads<M> {
     }
   }
 
-  /** Serves reads for one time slice, because other groups wait for a slow state machine. The rest stay in their rounds. */
-  private serveSlice(ready: readonly Round[]): void {
-    const { member } = this;
-    let now = member.now();
-    const untilMs = now + member.options.limits.sliceMs;
-    const left: Round[] = [];
-    for (const round of ready) {
-      const { queries } = round;
-      let served = 0;
-      for (; served < queries.length && now < Math.min(untilMs, round.validUntilMs); now = member.now())
-        this.serve(queries.slice(served, ++served), round.method);
-      if (served === queries.length) continue;
-      if (now >= round.validUntilMs) this.gather(queries.slice(served));
-      else left.push({ ...round, queries: queries.slice(served) });
-    }
-    if (left.length === 0) return;
-    this.rounds = left.concat(this.rounds);
-    this.lowestIndex = 0;
-    member.request();
-  }
-
   private serveWaitingLocal(): void {
     const { waitingLocal, applied } = this;
     this.waitingLocal = [];
     for (const query of waitingLocal) {
-      if (query.after <= applied && this.hasDiskTime) this.timed(() => this.serve([query], query.level));
+      if (query.after <= applied) this.serve([query], query.level);
       else this.waitingLocal.push(query);
     }
     this.lowestAfter = this.waitingLocal.reduce((lowest, { after }) => Math.min(lowest, after), Number.POSITIVE_INFINITY);
-    if (this.lowestAfter <= applied) this.member.request();
-  }
-
-  private get hasDiskTime(): boolean {
-    return this.diskMs < this.member.options.limits.sliceMs;
-  }
-
-  private timed(read: () => void): void {
-    const { member } = this;
-    if (member.options.stateMachine.durable === undefined) return read();
-    const startMs = member.now();
-    read();
-    this.diskMs += member.now() - startMs;
   }
 
   private serve(queries: readonly PendingRead[], method: ReadReport['method']): void {
@@ -282,23 +243,22 @@ export class Reads<M> {
         continue;
       }
       this.unserved -= 1;
-      this.answerNow(query, query.request, method);
+      this.answerSoon(query, method);
     }
   }
 
-  private answerNow(query: PendingRead, request: Uint8Array, method: ReadReport['method']): void {
-    const kind = (this.member.options.stateMachine as PacedMachine).readKind?.(request);
-    if (kind === undefined) return this.run(query, request, method);
-    return (this.paced ??= new PacedReads(this.member)).take(kind, {
-      deadlineMs: query.deadlineMs,
-      consumer: query.consumer,
-      answer: () => this.run(query, request, method),
-      fail: (error) => this.fail(query, error),
+  private answerSoon(query: PendingRead, method: ReadReport['method']): void {
+    if (query.request === barrierRequest) return this.run(query, method);
+    this.paced ??= new PacedReads(this.member, {
+      run: (read, how) => this.run(read, how),
+      fail: (read, error) => this.fail(read, error),
     });
+    return this.paced.take(query, method);
   }
 
-  private run(query: PendingRead, request: Uint8Array, method: ReadReport['method']): void {
+  private run(query: PendingRead, method: ReadReport['method']): void {
     const { member } = this;
+    const request = query.request as Uint8Array;
     this.served[method] = (this.served[method] ?? 0) + 1;
     try {
       query.onServed?.({ method, index: this.apply.visible });

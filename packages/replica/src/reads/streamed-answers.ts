@@ -3,6 +3,7 @@ import type { AnswerStream } from './answer-stream.ts';
 import type { GuardedAnswer } from '../apply/guarded-machine.ts';
 import type { Member } from '../member.ts';
 import type { Done } from '../replica.ts';
+import type { Claim } from '../user-code/time-budget.ts';
 
 /** The maximum size of a chunk. A service's listener buffers about this much of each response. */
 const chunkBytes = 65_536;
@@ -27,9 +28,11 @@ export class StreamedAnswers<M> {
   readonly open: Set<StreamedAnswer<M>> = new Set();
   /** The streams whose consumer waits for a chunk, in round-robin order. */
   readonly wanted: Set<StreamedAnswer<M>> = new Set();
+  private readonly claim: Claim;
 
   constructor(member: Member<M>) {
     this.member = member;
+    this.claim = member.userTime.budget.claim('streams', member.schedule);
   }
 
   /** Opens a stream for the response. Returns undefined if `limits.longReads` streams are already open. */
@@ -41,20 +44,21 @@ export class StreamedAnswers<M> {
 
   /** Advances the streams for one time slice. Called once per turn, after all latency-sensitive work. */
   work(sliceMs: number): void {
-    if (this.wanted.size === 0) return;
-    const { member, wanted } = this;
-    const until = member.now() + sliceMs;
+    const { member, wanted, claim } = this;
+    if (wanted.size === 0 || !claim.begin()) return;
+    const until = Math.min(claim.startMs + sliceMs, claim.untilMs);
     let left = stepsInSlice;
     // A stream that is added to the set again is visited again by this loop, after the others.
     for (const answer of wanted) {
       wanted.delete(answer);
       let isWanted = true;
-      for (let i = 0; i < stepsInRow && isWanted; i++) isWanted = answer.step();
+      for (let i = 0; i < stepsInRow && isWanted && (i === 0 || member.now() < until); i++) isWanted = answer.step();
       if (isWanted) wanted.add(answer);
       left -= stepsInRow;
       if (left <= 0 || member.now() >= until) break;
     }
-    member.request();
+    claim.end(wanted.size > 0);
+    if (!claim.isWaiting) member.request();
   }
 
   /** Fails all open streams, because the member is stopping. */

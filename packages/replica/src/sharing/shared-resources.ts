@@ -1,5 +1,7 @@
+import type { Host } from '@quorate/interface';
 import { createBucket } from '../snapshots/token-bucket.ts';
 import type { TokenBucket } from '../snapshots/token-bucket.ts';
+import { createUserTime, type UserTime } from '../user-code/user-time.ts';
 import { JournalBudget } from './journal-budget.ts';
 import { createQuota } from './quota.ts';
 import type { Quota } from './quota.ts';
@@ -29,6 +31,9 @@ export function shareResources(limits: SharedLimits): SharedResources {
   return new ResourcePool(limits);
 }
 
+/** The time slice of each kind of users' code, for all replicas of a node together. */
+const sharedSliceMs = 10;
+
 /** The implementation of {@link SharedResources}. Each replica uses it through its `ReplicaShare`. */
 export class ResourcePool implements SharedResources {
   readonly commands: Quota;
@@ -43,6 +48,7 @@ export class ResourcePool implements SharedResources {
   /** The size of the entries that all followers have waiting for the disk, and its limit. Those of leaders count as `commands`. */
   unwrittenBytes = 0;
   readonly maxUnwrittenBytes: number;
+  private time: UserTime | undefined;
 
   constructor(limits: SharedLimits) {
     this.commands = createQuota(limits.inFlightBytes);
@@ -54,5 +60,10 @@ export class ResourcePool implements SharedResources {
     // In a backlog that all nodes share, a node follows about twice as much as it leads.
     this.maxUnwrittenBytes = 2 * limits.inFlightBytes;
     this.cachedBytes = limits.cachedBytes;
+  }
+
+  /** All replicas of a node have the same host. */
+  userTime(host: Host): UserTime {
+    return (this.time ??= createUserTime(host, sharedSliceMs));
   }
 }

@@ -34,6 +34,12 @@ export class CommandChecks {
     this.#context = context;
   }
 
+  /** Returns the type under which a command is measured. Callers choose the types, so an undeclared one gets no name. */
+  nameOf(command: unknown): string {
+    const type = this.types && (typeOf(command) as string);
+    return type !== undefined && this.types?.has(type) === true ? type : '';
+  }
+
   /** Throws on the leader if any member could not apply a prepared command. */
   beforeProposal(command: unknown): void {
     if (this.types === undefined) return;

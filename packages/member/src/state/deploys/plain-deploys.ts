@@ -1,10 +1,21 @@
-import { type Application, type ApplicationContext, applicationKey } from '@quorate/replica/internal';
+import { type Application, type ApplicationContext, applicationKey, type CallKind } from '@quorate/replica/internal';
 import type { StateDefinition } from '../state-definition.ts';
 import { CommandChecks } from './command-checks.ts';
 import { StateRules } from './state-rules.ts';
 import { tryUpgrade, type Upgrade } from './try-upgrade.ts';
 
+/** Runs one of the program's functions, and records its duration. */
+export type Timed = <T>(kind: CallKind, type: string, run: () => T) => T;
+
+const timedKey = Symbol('timed');
+
+/** Returns the function that measures the selectors and listeners of a plain state machine. */
+export function timedOf(machine: object): Timed {
+  return Reflect.get(machine, timedKey) as Timed;
+}
+
 export interface PlainDeploys {
+  readonly timed: Timed;
   readonly rules: StateRules;
   readonly checks: CommandChecks;
   /** The properties by which the replica finds the {@link Application} of the state machine. */
@@ -31,5 +42,13 @@ export function plainDeploys<State extends object>(
     },
     attach: (given) => void (context = given),
   };
-  return { rules, checks, hooks: { [applicationKey]: application } };
+  const timed: Timed = (kind, type, run) => {
+    const startMs = context?.now() ?? 0;
+    try {
+      return run();
+    } finally {
+      context?.recordCall(kind, type, startMs);
+    }
+  };
+  return { rules, checks, timed, hooks: { [applicationKey]: application, [timedKey]: timed } };
 }

@@ -1,6 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
-import type { CallLimit } from '@quorate/replica/internal';
+import type { CallLimit, RefusalReason } from '@quorate/replica/internal';
 import { CallMeter } from '../memory/call-meter.ts';
 import { Overlay } from './patches/overlay.ts';
 import { encodePatch } from './patches/patch-format.ts';
@@ -68,6 +68,14 @@ export class Chain {
       patch = encodePatch(base, id, outcome);
     }
     this.#prepared = { id, writes: outcome.resolved, bytes: patch.length, heldBytes: outcome.heldBytes };
+    return patch;
+  }
+
+  /** Like `prepare`, for a command that must fail without being run. */
+  refuse({ code, text }: RefusalReason, head: string): Uint8Array {
+    const id = `${this.#settings.name}.${++this.#count}`;
+    const patch = encodePatch(this.#last ?? head, id, refused(text, { code }));
+    this.#prepared = { id, writes: [], bytes: patch.length, heldBytes: 0 };
     return patch;
   }
 

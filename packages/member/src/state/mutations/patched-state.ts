@@ -1,6 +1,6 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp } from '@quorate/interface';
-import type { CallLimit, FrozenHash, Patches } from '@quorate/replica/internal';
+import type { CallLimit, FrozenHash, Patches, RefusalReason } from '@quorate/replica/internal';
 import { traitsOf } from '../deploys/object-traits.ts';
 import { writeNote } from '../deploys/snapshot-note.ts';
 import { currentRules } from '../deploys/state-rules.ts';
@@ -23,6 +23,8 @@ export interface StateOwner {
   install(state: object, text: string, version?: number): void;
   /** Logs an exception, and returns the text for the caller. */
   threw(what: string, stamp: Stamp): string;
+  /** Measures the making of a command's patch. */
+  timed(command: unknown, run: () => Uint8Array): Uint8Array;
 }
 
 /**
@@ -45,6 +47,7 @@ export class PatchedState implements Patches {
   /** The id of the last patch, or a name for the upgrade after it. It is part of the replicated state. */
   #head = '';
   #chain: Chain | undefined;
+  #refusal: RefusalReason | undefined;
   /** The patch that `follows` has accepted. */
   #next: ReturnType<typeof decodePatch> | undefined;
 
@@ -79,12 +82,18 @@ export class PatchedState implements Patches {
     this.#chain = this.#next = undefined;
   }
 
+  refuse(reason: RefusalReason | undefined): void {
+    this.#refusal = reason;
+  }
+
   /** Returns the patch of a command, or undefined if no chain is open. */
   prepare(given: Uint8Array, stamp: Stamp): Uint8Array | undefined {
-    if (this.#chain === undefined) return undefined;
+    const [chain, base] = [this.#chain, this.#baseAt(stamp.ordinal)];
+    if (chain === undefined) return undefined;
+    if (this.#refusal !== undefined) return chain.refuse(this.#refusal, base);
     const parsed: unknown = JSON.parse(decodeText(given) ?? '');
     const command = this.#definition.prepare === undefined ? parsed : this.#definition.prepare(parsed);
-    return this.#chain.prepare(command, stamp, this.#baseAt(stamp.ordinal));
+    return this.#owner.timed(command, () => chain.prepare(command, stamp, base));
   }
 
   grows(): boolean | undefined {

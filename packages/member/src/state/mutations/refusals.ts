@@ -2,7 +2,7 @@ import { ConsensusError } from '@quorate/interface';
 
 /** The part of an answer that tells a mutation which has changed nothing from an `apply` that has thrown halfway. */
 export interface Refusal {
-  readonly code: 'E_STATE_MACHINE' | 'E_TOO_LARGE';
+  readonly code: 'E_STATE_MACHINE' | 'E_TOO_LARGE' | 'E_TIMEOUT';
   /** The name, the message and the JSON fields of what the mutation threw. */
   readonly thrown?: Readonly<Record<string, unknown>>;
 }
