@@ -10,6 +10,7 @@ import { healthMarks } from './workloads/health/health-marks.ts';
 import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
 import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
 import { runsOnNodes } from './nodes/node-plan.ts';
+import { mutationMarks } from './workloads/mutations/mutation-marks.ts';
 
 // These coverage points apply to every protocol. All names in this file are keys of JSON reports, so they must not change.
 const commonMarks = [
@@ -127,22 +128,6 @@ const zooKeeperMarks = [
   'client told that its session is over',
   'ephemerals ended by a close',
   'ephemerals ended by an expiry',
-] as const;
-
-const mutationMarks = [
-  'mutation threw halfway',
-  'repeated id answered',
-  'stale patch skipped',
-  'state upgraded',
-  'patch after a command',
-  'command after a patch',
-  'patch applied by a member with commands',
-  'leader task paid',
-  'tenure ended with a payment in flight',
-  'watcher woken',
-  'watcher told of a gap',
-  'payment refused for memory',
-  'full state freed',
 ] as const;
 
 const quiesceMarks = [

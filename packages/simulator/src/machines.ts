@@ -1,4 +1,5 @@
 import type { Crc32, Disk, Host, Transport } from '@quorate/interface';
+import { type CallCosts, chargeCalls, lookUpCost, sendAfterCalls } from './call-costs.ts';
 import { routedDisk } from './cluster/routed-disk.ts';
 import { healthyDisk } from './disk/disk-faults.ts';
 import { SimMedium } from './disk/sim-medium.ts';
@@ -35,11 +36,18 @@ export interface SimMachines {
   throttle(limit: BandwidthLimit): void;
 }
 
+/** The options of {@link createMachines}. */
+interface MachineOptions {
+  /** Adds a one-way delay between each pair of machines, starting with machine 1. Default: none. */
+  readonly distancesMs?: Distances;
+  /** Default: calls take no time. */
+  readonly callMs?: CallCosts | undefined;
+}
+
 /**
- * Creates simulated machines. The same seed and the same calls give the same run. `distancesMs` adds a one-way delay between each
- * pair of machines, starting with machine 1. Default: none.
+ * Creates simulated machines. The same seed and the same calls give the same run.
  */
-export function createMachines(seed: number, crc32: Crc32, options: { readonly distancesMs?: Distances } = {}): SimMachines {
+export function createMachines(seed: number, crc32: Crc32, options: MachineOptions = {}): SimMachines {
   return createMachinesWithVolumes(seed, crc32, options);
 }
 
@@ -59,7 +67,7 @@ export interface MachinesWithVolumes extends SimMachines {
 export function createMachinesWithVolumes(
   seed: number,
   crc32: Crc32,
-  { distancesMs, idleMs = 5000 }: { readonly distancesMs?: Distances; readonly idleMs?: number },
+  { distancesMs, callMs, idleMs = 5000 }: MachineOptions & { readonly idleMs?: number },
 ): MachinesWithVolumes {
   const faults = { ...calmNetwork(), jitterMs: 0.1 };
   const world = new World({
@@ -97,10 +105,14 @@ export function createMachinesWithVolumes(
       medium[how]();
       network.processEnded(machine, how === 'powerLoss');
     };
+    if (callMs !== undefined) chargeCalls(process, (name) => lookUpCost(callMs, name));
     return {
       host: process.host,
       disk: routedDisk(medium.disk(process), process, { beforeChange }),
-      transport: (url) => network.transport(process, machine, url),
+      transport(url) {
+        const transport = network.transport(process, machine, url);
+        return callMs === undefined ? transport : sendAfterCalls(transport, process, time);
+      },
       pause: (ms) => process.hold(time.nowMs + ms),
       powerOff: () => end('powerLoss'),
       kill: () => end('kill'),

@@ -43,6 +43,8 @@ interface Timer {
 export class SimProcess implements ProcessHandle {
   readonly host: Host;
   alive = true;
+  /** The virtual time at which the latest `block` ends. */
+  blockedUntilMs = 0;
   /** Called after a turn that leaves nothing to do until the next input or timer. */
   onRest: (() => void) | undefined;
   private readonly setup: ProcessSetup;
@@ -96,6 +98,15 @@ export class SimProcess implements ProcessHandle {
   /** Adds to the duration of the running turn. */
   spend(ms: number): void {
     if (this.inTurn) this.usedMs += ms;
+  }
+
+  /** Like `spend`, but also for code that runs between two turns, as the continuation of a promise does. */
+  block(ms: number): void {
+    if (ms === 0) return;
+    this.spend(ms);
+    this.lastLocalMs = this.readClock() + (this.inTurn ? 0 : ms);
+    this.blockedUntilMs = this.clock.worldMs(this.lastLocalMs);
+    this.hold(this.blockedUntilMs);
   }
 
   /** Pauses the process until the virtual time `untilMs`, as SIGSTOP or a blocked event loop would. */

@@ -14,6 +14,7 @@ export const faultSettings: Readonly<Record<string, (plan: Plan) => boolean>> = 
   'move-from-commands': ({ program }) => program?.releases.some(({ hasCommands }) => hasCommands) === true,
   'leader-task': ({ program }) => program?.hasLeaderTask === true,
   'memory-limit': ({ program }) => (program?.memoryLimitBytes ?? 0) > 0,
+  'slow-calls': ({ program }) => program?.slowCalls !== undefined,
 };
 
 /** Counts the faults of a plan, including those that will find no target. */

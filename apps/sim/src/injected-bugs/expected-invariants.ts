@@ -103,4 +103,5 @@ export const expectedInvariants: Readonly<Record<string, readonly InvariantName[
   'unreported-snapshot': ['true-watches'],
   'unlimited-growth': ['memory-limit'],
   'deletes-refused': ['memory-limit'],
+  'calls-in-one-turn': ['overload'],
 };

@@ -147,6 +147,21 @@ function memoryBug(name: string, text: string, grows: boolean): KnownBug {
   };
 }
 
+const callsInOneTurn: KnownBug = {
+  ...common,
+  name: 'calls-in-one-turn',
+  text: 'a leader runs all waiting mutations in one turn, and sends no heartbeats meanwhile',
+  seconds: 8,
+  plants: () => ({ limits: (limits) => ({ ...limits, sliceMs: 3_600_000 }) }),
+  change: (plan) =>
+    baselinePlan(plan, {
+      electionTimeoutMs: 1000,
+      heartbeatMs: 100,
+      workload: { clients: 2, operationsPerSecond: 20, keys: 5 },
+      program: { ...program, slowCalls: { atMs: 3000, forMs: 1000, callMs: 300 } },
+    }),
+};
+
 export const mutationBugs: readonly KnownBug[] = [
   uncheckedBase,
   earlyRefusal,
@@ -156,4 +171,5 @@ export const mutationBugs: readonly KnownBug[] = [
   unreportedSnapshot,
   memoryBug('unlimited-growth', 'a full state takes commands that make it grow', false),
   memoryBug('deletes-refused', 'a full state refuses the commands that free memory', true),
+  callsInOneTurn,
 ];

@@ -20,6 +20,7 @@ const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {
 
 const windows = { heldFiles: 0 };
 const plainProgram = { releases: [], hasLeaderTask: false, memoryLimitBytes: 0 };
+const slowCalls = { atMs: 0, forMs: 0, callMs: 0 };
 const firstRelease = { fromMs: 0, version: 1, hasCommands: false };
 
 type OptionalKey<T> = { [K in keyof T]-?: undefined extends T[K] ? K : never }[keyof T];
@@ -49,7 +50,7 @@ export function shapedPlan(
     lifecycleProblem(plan) ??
     nodesProblem(plan);
   if (problem !== undefined) return { problem };
-  const known = { ...defaults, ...optionalFields, disk: { ...defaults.disk, windows }, program: plainProgram };
+  const known = { ...defaults, ...optionalFields, disk: { ...defaults.disk, windows }, program: { ...plainProgram, slowCalls } };
   const ofReleases = plan.program?.releases.flatMap((each, i) =>
     unknownFields(firstRelease, each, `plan.program.releases[${i}]`),
   );
@@ -120,6 +121,7 @@ function programProblem(program: Plan['program'] = plainProgram): string | undef
     ([1, 2].includes(release.version) ? undefined : `${path}.version is ${release.version}, but must be 1 or 2`);
   return (
     differenceOf(plainProgram, program, 'plan.program') ??
+    differenceOf(slowCalls, program.slowCalls ?? slowCalls, 'plan.program.slowCalls') ??
     program.releases.map((each, i) => releaseProblem(each, `plan.program.releases[${i}]`)).find(Boolean)
   );
 }

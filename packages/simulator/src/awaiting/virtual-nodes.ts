@@ -1,5 +1,6 @@
 import { crc32 } from '@quorate/interface';
 import type { Host, Transport } from '@quorate/interface';
+import type { CallCosts } from '../call-costs.ts';
 import { createMachines } from '../machines.ts';
 import type { SimBoot, SimMachines } from '../machines.ts';
 import type { Distances } from '../network/sim-network.ts';
@@ -24,6 +25,7 @@ export interface NodesSetup<Node, Own> extends Stepping {
   /** The nodes that found the cluster. Any other one joins through them. */
   readonly founders: readonly string[];
   readonly distancesMs?: Distances;
+  readonly callMs?: CallCosts | undefined;
   /** Opens a node on a machine that has just booted. */
   readonly open: (options: NetworkOptions, boot: SimBoot, own: Own) => Promise<Node>;
   /** Receives what a callback of a node throws. Default: `run`, `until` and `advance` reject with it. */

@@ -9,7 +9,7 @@ const aftereffectMs = 3000;
  * True if `action` is the only fault during the next `forMs`: all members are up and connected, and no other fault is recent,
  * active or scheduled.
  */
-export function isUndisturbed({ world, cluster, plan }: FaultContext, action: Action, forMs: number): boolean {
+export function isUndisturbed({ world, cluster, plan }: FaultContext, action: Action | undefined, forMs: number): boolean {
   const fromMs = world.time.nowMs - aftereffectMs;
   const toMs = world.time.nowMs + forMs;
   const faults = plan.actions.filter((other) => other !== action && other.atMs < toMs && other.atMs + other.forMs > fromMs);

@@ -65,6 +65,8 @@ export interface Plan {
     readonly hasLeaderTask: boolean;
     /** 0: no limit. */
     readonly memoryLimitBytes: number;
+    /** A period in which each call of the program's functions takes `callMs`. Default: calls take no time. */
+    readonly slowCalls?: { readonly atMs: number; readonly forMs: number; readonly callMs: number };
   };
   /** Present if the members or nodes are opened as programs do it. `nodeActions` then has all faults. */
   readonly lifecycle?: {

@@ -25,8 +25,14 @@ export function withLoad(chance: RandomSource, plan: Plan): Plan {
   // The commands of a load are large, so the links need queues that match the members' limits.
   const loaded = { ...plan, enabled: [...enabled, load.kind], queueBytes: ordinary.queueBytes };
   if (!isAlone) return { ...loaded, actions: inOrder([...actions, { ...load, atMs }]) };
-  const others = actions.filter((other) => other.atMs > atMs + lastsMs || other.atMs + other.forMs < atMs - calmMs);
-  return { ...loaded, ...ordinary, actions: inOrder([...others, { ...load, atMs }]) };
+  const calm = withRoomForLoad(loaded, atMs, lastsMs);
+  return { ...calm, actions: inOrder([...calm.actions, { ...load, atMs }]) };
+}
+
+/** Removes the faults around a period, and gives the members ordinary limits. */
+export function withRoomForLoad(plan: Plan, atMs: number, lastsMs: number): Plan {
+  const actions = plan.actions.filter((other) => other.atMs > atMs + lastsMs || other.atMs + other.forMs < atMs - calmMs);
+  return { ...plan, ...ordinary, actions };
 }
 
 function drawLoad(next: () => number): Omit<Action, 'atMs'> {

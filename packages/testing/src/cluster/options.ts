@@ -1,5 +1,5 @@
 import { ConsensusError, resolveOptions } from '@quorate/interface';
-import type { CoreKind, Failure, OptionTable } from '@quorate/interface';
+import type { CoreKind, Failure, OptionTable, OptionTest } from '@quorate/interface';
 import { openMember } from '@quorate/member';
 import type { Member, MemberOptions, StateDefinition } from '@quorate/member';
 import type { ReplicaEvent } from '@quorate/replica';
@@ -27,6 +27,11 @@ export interface TestClusterOptions<Started, Size extends number = 3, M = never,
   readonly size?: Size;
   /** Determines the timing of elections, messages and disks, and what a crash loses. Default 1. */
   readonly seed?: number;
+  /**
+   * The virtual time for which each call of a plain state's functions blocks its member: one time for all calls, or times by `type`, as in
+   * `{ book: 40 }`. Functions without a type go by `command`, `selector` and `listener`. Default: calls take no time.
+   */
+  readonly callMs?: number | Readonly<Record<string, number>> | undefined;
   /** Called after each start of a member, also after a restart: the place for `whileLeader` and watchers. It is not awaited. */
   readonly onStart?: (member: Started) => void;
   /**
@@ -45,6 +50,7 @@ export interface GivenMemberOptions extends TestMemberOptions {
 interface OwnOptions {
   readonly size: number;
   readonly seed: number;
+  readonly callMs: TestClusterOptions<object>['callMs'];
   readonly onStart: (member: object) => void;
   readonly open: (options: MemberOptions<never>) => Promise<Member>;
 }
@@ -53,17 +59,31 @@ export function usage(text: string): ConsensusError {
   return new ConsensusError('E_USAGE', text, 'not-applied');
 }
 
+const isTime = (value: unknown): boolean => typeof value === 'number' && value >= 0 && value < Number.POSITIVE_INFINITY;
+
+export const callMsRule: OptionTest = {
+  words: 'a number of milliseconds from 0, or an object of such numbers by type',
+  accepts: (value) =>
+    isTime(value) || (Object.getPrototypeOf(value) === Object.prototype && Object.values(value as object).every(isTime)),
+};
+
 const table: OptionTable<OwnOptions> = {
   of: 'testCluster',
   error: usage,
-  defaults: { size: 3, seed: 1, onStart: () => undefined, open: openMember },
-  rules: { size: { wholeFrom: 1, upTo: 9 }, seed: { wholeFrom: 0 }, onStart: { type: 'function' }, open: { type: 'function' } },
+  defaults: { size: 3, seed: 1, callMs: undefined, onStart: () => undefined, open: openMember },
+  rules: {
+    size: { wholeFrom: 1, upTo: 9 },
+    seed: { wholeFrom: 0 },
+    callMs: callMsRule,
+    onStart: { type: 'function' },
+    open: { type: 'function' },
+  },
 };
 
 /** Separates the options of the cluster from those of its members. Throws `E_USAGE`. */
 export function splitOptions(given: object | undefined): OwnOptions & { readonly shared: GivenMemberOptions } {
-  const { size, seed, onStart, open, ...shared } = (given ?? {}) as OwnOptions;
-  return { ...resolveOptions(table, { size, seed, onStart, open }), shared: checkMemberOptions(shared) };
+  const { size, seed, callMs, onStart, open, ...shared } = (given ?? {}) as OwnOptions;
+  return { ...resolveOptions(table, { size, seed, callMs, onStart, open }), shared: checkMemberOptions(shared) };
 }
 
 export function checkMemberOptions(options: GivenMemberOptions): GivenMemberOptions {

@@ -84,8 +84,8 @@ class Cluster {
   readonly #usesBytes: boolean;
 
   constructor(options: object) {
-    const { size, seed, onStart, open, shared } = splitOptions(options);
-    const machines = createMachines(seed, crc32);
+    const { size, seed, callMs, onStart, open, shared } = splitOptions(options);
+    const machines = createMachines(seed, crc32, { callMs });
     const failed = (error: unknown): void => void this.controls.failures.push(error);
     const engines = new RealEngines(failed);
     const driver = new TimeDriver(machines.time, { step: (time, endMs) => engines.step(time, endMs) });

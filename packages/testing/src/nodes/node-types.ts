@@ -38,6 +38,11 @@ export interface TestNodesOptions<Node, Size extends number = 3, M = never> {
   readonly core?: CoreKind<M>;
   /** Determines the timing of elections, messages and disks, and what a crash loses. Default 1. */
   readonly seed?: number;
+  /**
+   * The virtual time for which each call of a plain state's functions blocks its node: one time for all calls, or times by `type`, as in
+   * `{ book: 40 }`. Functions without a type go by `command`, `selector` and `listener`. Default: calls take no time.
+   */
+  readonly callMs?: number | Readonly<Record<string, number>> | undefined;
 }
 
 /**

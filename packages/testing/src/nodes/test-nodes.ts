@@ -5,7 +5,7 @@ import { raft } from '@quorate/raft';
 import { VirtualNodes } from '@quorate/simulator/internal';
 import { ClusterControls } from '../cluster/cluster-controls.ts';
 import type { MemberName } from '../cluster/cluster-types.ts';
-import { usage } from '../cluster/options.ts';
+import { callMsRule, usage } from '../cluster/options.ts';
 import type { Program } from '../cluster/running-program.ts';
 import { RealEngines } from '../engines/real-engines.ts';
 import { NodeMachine } from './node-machine.ts';
@@ -16,7 +16,7 @@ type Resolved = Required<Omit<TestNodesOptions<Program, number>, 'core'>> & { re
 const table: OptionTable<Resolved> = {
   of: 'testNodes',
   error: usage,
-  defaults: { size: 3, regions: ['default'], roundTripMs: 0, core: undefined, seed: 1 },
+  defaults: { size: 3, regions: ['default'], roundTripMs: 0, core: undefined, seed: 1, callMs: undefined },
   rules: {
     open: { type: 'function' },
     size: { wholeFrom: 1, upTo: 9 },
@@ -27,6 +27,7 @@ const table: OptionTable<Resolved> = {
     roundTripMs: { wholeFrom: 0 },
     core: { having: ['create'] },
     seed: { wholeFrom: 0 },
+    callMs: callMsRule,
   },
 };
 
@@ -55,6 +56,7 @@ export async function testNodes<
     roundTripMs,
     core = raft() as unknown as CoreKind<never>,
     seed,
+    callMs,
   } = resolveOptions(table, options as object);
   if (regions.length > size)
     throw usage(`testNodes: ${regions.length} regions need at least as many nodes. Raise the option "size".`);
@@ -63,6 +65,7 @@ export async function testNodes<
   const engines = new RealEngines(failed);
   const nodes: VirtualNodes<Program> = new VirtualNodes({
     seed,
+    callMs,
     step: (time, endMs) => engines.step(time, endMs),
     founders: founders.map(({ name }) => name),
     distancesMs: founders.map((from) => founders.map((to) => (from.region === to.region ? 0 : roundTripMs / 2))),

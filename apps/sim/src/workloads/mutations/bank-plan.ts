@@ -3,6 +3,7 @@ import type { Action, Plan } from '@quorate/simulator';
 import { hasScenario } from '../../scrub/with-scrub.ts';
 import { pick } from '../pick.ts';
 import type { Release } from './bank-machine.ts';
+import { withSlowCalls } from './program/slow-calls.ts';
 
 const mutations = { version: 1, hasCommands: false };
 const commands = { ...mutations, hasCommands: true };
@@ -18,7 +19,7 @@ const deploys: readonly (readonly Release[])[] = [
   [commands, mutations, commands, mutations],
 ];
 
-/** Adds rolling deploys, a leader task and a memory limit to a plan, each by chance. */
+/** Adds rolling deploys, a leader task, a memory limit and slow calls to a plan, each by chance. */
 export function bankPlan(plan: Plan): Plan {
   const next = createRandomSource(plan.seed).stream(drawKinds.plan, 600);
   const sequence = pick(deploys, next());
@@ -30,14 +31,14 @@ export function bankPlan(plan: Plan): Plan {
     : releases.slice(1).flatMap(({ fromMs }) => rollingRestart(plan, fromMs, stepMs * next()));
   // A small limit lets few commands be in flight, and the checks of an overload assume the full capacity.
   const memoryLimitBytes = plan.enabled.includes('overload') ? 0 : pick([0, 0, 8192, 12_288], next());
-  return {
+  return withSlowCalls({
     ...plan,
     // A patch fills the smallest message that plans allow. At the full rate, a member that lags would fall ever further behind.
     workload: { ...plan.workload, operationsPerSecond: Math.max(plan.workload.operationsPerSecond / 4, 20) },
     program: { releases, hasLeaderTask: next() < 0.6, memoryLimitBytes },
     enabled: [...new Set([...plan.enabled, ...restarts.map(({ kind }) => kind)])],
     actions: [...plan.actions, ...restarts],
-  };
+  });
 }
 
 /** Restarts each machine once within `spanMs`. */

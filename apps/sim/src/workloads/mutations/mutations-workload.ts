@@ -20,6 +20,7 @@ import type { BankProcess } from './program/bank-process.ts';
 import { checkActivation, deployObserver } from './program/deploys.ts';
 import { runLeaderTask } from './program/leader-task.ts';
 import { MemoryLimit } from './program/memory-limit.ts';
+import { chargeSlowCalls, scheduleSlowCalls } from './program/slow-calls.ts';
 import { watchBank } from './program/watch-bank.ts';
 
 /** The maximum number of pending calls of one client. */
@@ -72,6 +73,7 @@ export class MutationsWorkload implements CheckedWorkload {
     this.memory = limitBytes > 0 ? new MemoryLimit(scene, limitBytes, count) : undefined;
     const assemble = bankAssembly(scene, protocol);
     this.assembly = (context) => {
+      chargeSlowCalls(scene, cluster.member(context.member));
       const parts = assemble(context);
       const [{ record }, machine] = [cluster.member(context.member), parts.stateMachine as BankMachine];
       return {
@@ -90,6 +92,7 @@ export class MutationsWorkload implements CheckedWorkload {
 
   begin(): void {
     const urls = this.scene.cluster.members.map(({ id }) => clientUrl(id));
+    scheduleSlowCalls(this.scene, () => this.callMembers({ number: 0 }), this.count.bind(this));
     for (const [number, own] of this.clients.entries()) {
       const { process, transport } = own;
       const endpoints = urls.map((_, i) => at(urls, (number + i) % urls.length));
@@ -178,7 +181,7 @@ export class MutationsWorkload implements CheckedWorkload {
   }
 
   /** A payment with an id is sent three times: twice at once, so that the id is in flight, and once later. */
-  private callMembers(caller: Caller): void {
+  private callMembers(caller: Pick<Caller, 'number'>): void {
     const { world, cluster } = this.scene;
     const delaysMs = this.random() < 0.3 ? [0, 0, this.random() * 1000] : [0];
     const { call, command, done } = this.payment(caller, delaysMs.length);
@@ -219,6 +222,7 @@ export class MutationsWorkload implements CheckedWorkload {
       if (reply !== undefined) {
         if (!unknown.delete(call)) this.count('repeated id answered');
         const receipt = this.receiptOf(reply);
+        if (receipt === undefined) return history.notApplied(call);
         history.answered(call, floor, receipt);
         if (!receipt.isRefused) memory?.paid(order);
       } else if (error?.outcome !== 'unknown' && ++failures === attempts) {
@@ -229,11 +233,17 @@ export class MutationsWorkload implements CheckedWorkload {
     return { call, command: encodeCommand({ type: 'pay', order }), done };
   }
 
-  private receiptOf(reply: Uint8Array): Receipt {
+  /** Returns undefined for a payment that was not run, because it was late, or an earlier attempt has cost a leader its role. */
+  private receiptOf(reply: Uint8Array): Receipt | undefined {
     try {
       return decodeReply(reply) as Receipt;
     } catch (error) {
-      const { outcome, cause } = error as ConsensusError & { readonly cause?: { readonly receipt?: Receipt } };
+      const { code, outcome, cause, message } = error as ConsensusError & { readonly cause?: { readonly receipt?: Receipt } };
+      if (outcome === 'not-applied' && code === 'E_TIMEOUT') return undefined;
+      if (outcome === 'not-applied' && message.includes('has blocked a leader')) {
+        this.count('long mutation refused');
+        return undefined;
+      }
       if (outcome !== 'not-applied' || cause?.receipt === undefined) throw error;
       this.count('mutation threw halfway');
       return cause.receipt;
