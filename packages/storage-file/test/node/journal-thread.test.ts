@@ -8,6 +8,7 @@ import { crc32, isFailure } from '@quorate/interface';
 import type { Disk, Failure, Recovered, SnapshotWriter, Storage } from '@quorate/interface';
 import { refuse } from '../../../../tests/support/refuse-files.ts';
 import { fileSharedStorage, fileStorage, nodeDisk } from '../../src/index.ts';
+import { WatchedPool } from '../../src/node/file-calls.ts';
 import { localThreads } from '../fixtures/local-threads.ts';
 
 const fast = { stallMs: Number.POSITIVE_INFINITY, slowMs: Number.POSITIVE_INFINITY };
@@ -175,6 +176,21 @@ describe("the journal's thread", () => {
     expect(threads[0]?.jobs.length).toBe(before);
   });
 
+  it('closes the files that it has opened, and leaves those of the scrub to the pool, except on Windows', async () => {
+    const threads = localThreads();
+    const disk = nodeDisk({ syncLimits: slow });
+    const { directory } = await settled(disk);
+    const jobsOf = async (mode: 'read' | 'write'): Promise<string | undefined> => {
+      threads[0]?.jobs.splice(0);
+      disk.close(await ask<number>((done) => disk.open(`${directory}/identity`, mode, done)));
+      return threads[0]?.jobs.map(({ name }) => name).join();
+    };
+    expect([await jobsOf('write'), await jobsOf('read')]).toEqual([
+      'open,close',
+      process.platform === 'win32' ? 'open,close' : '',
+    ]);
+  });
+
   it('holds up no other storage of the disk, and fails its write without a repetition if it dies', async () => {
     const threads = localThreads();
     const disk = nodeDisk({ syncLimits: slow });
@@ -201,6 +217,22 @@ describe("the journal's thread", () => {
     await written;
     await expect.poll(() => storage.journal.stats()).not.toHaveProperty('waitsForPool');
   });
+});
+
+it.each([
+  [300, 4],
+  [10, 14],
+])('a call that has waited %i ms for the pool and 4 ms for the disk counts as %i ms', async (queuedMs, diskMs) => {
+  const pass = stoppedClock();
+  onTestFinished(() => void vi.restoreAllMocks());
+  const sync = vi.spyOn(fs, 'fdatasync').mockImplementation(() => undefined);
+  const [pool, done] = [new WatchedPool(), vi.fn<() => void>()];
+  pool.run({ name: 'fdatasync', args: [1] }, done);
+  pass(queuedMs);
+  await expect.poll(() => pool.queued).toBe(0);
+  pass(4);
+  sync.mock.calls[0]?.[1](null);
+  expect(done).toHaveBeenCalledWith(null, undefined, { diskMs });
 });
 
 describe('a write that is synced in the same job', () => {
@@ -230,6 +262,14 @@ describe('a write that is synced in the same job', () => {
     await write(600_000, true);
     await later();
     await expect(sync()).rejects.toThrow('cannot fdatasync');
+  });
+
+  it('answers only the next sync', async () => {
+    const { write, sync, syncs } = await openFile();
+    await write(600_000, true);
+    await sync();
+    await sync();
+    expect(syncs).toHaveBeenCalledTimes(2);
   });
 
   it('is cut short, and not synced yet, if it exceeds the buffer', async () => {
