@@ -1,6 +1,7 @@
 import { randomFill } from 'node:crypto';
 import fs from 'node:fs';
 import { performance } from 'node:perf_hooks';
+import { at } from '@quorate/interface';
 
 /** A call of `node:fs`, described so that it can run in the event loop, in the thread pool or on the journal's thread. */
 export interface FileCall {
@@ -63,6 +64,23 @@ export const inLoop: FileCalls = {
     setImmediate(done, error, result as Result, { diskMs: performance.now() - began });
   },
 };
+
+/** Works like `fs.writev`, but blocks the event loop. */
+export function writeInline(
+  fd: number,
+  chunks: readonly Uint8Array[],
+  offset: number,
+  done: (error: NodeJS.ErrnoException | null, count: number) => void,
+): void {
+  let count: number;
+  try {
+    if (chunks.length === 1) count = fs.writeSync(fd, at(chunks, 0), 0, at(chunks, 0).length, offset);
+    else count = fs.writevSync(fd, chunks, offset);
+  } catch (error) {
+    return done(error as NodeJS.ErrnoException, 0);
+  }
+  done(null, count);
+}
 
 /** A shorter wait in the pool's queue cannot be told from a turn of the event loop, so it counts as part of the call. */
 const minQueuedMs = 20;

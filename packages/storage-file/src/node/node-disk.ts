@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import zlib from 'node:zlib';
-import { at, invariant, isFailure } from '@quorate/interface';
+import { invariant, isFailure } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
 import { HeldFileRetries, mayBeHeld } from '@quorate/interface/internal';
 import { CpuWait } from './cpu-wait.ts';
@@ -12,10 +12,11 @@ import { lockDirectory } from './directory-lock.ts';
 import type { DirectoryLock } from './directory-lock.ts';
 import { deniedAccess, diskFailure } from './disk-failures.ts';
 import { hasSyncLimits, resolveSyncLimits, warnOfUnknown } from './disk-options.ts';
-import { inPool } from './file-calls.ts';
-import type { CallReport, FileCall, FileCalls, Finished } from './file-calls.ts';
+import { inPool, writeInline } from './file-calls.ts';
+import type { FileCall, FileCalls, Finished } from './file-calls.ts';
 import { defaultLeaseLimits } from './lock-lease.ts';
-import type { Lease } from './lock-lease.ts';
+import { openFile } from './open-file.ts';
+import type { OpenFile } from './open-file.ts';
 import { PriorityCalls } from './priority-calls.ts';
 import { callBack, whileValid } from './while-valid.ts';
 import { pageBytes } from '../format/batch-format.ts';
@@ -54,32 +55,6 @@ export function nodeDisk(options: NodeDiskOptions = {}): Disk {
   // A runtime that does not measure its idle time reports 0, so its loop counts as busy.
   const share = hasSyncLimits(syncLimits) ? undefined : new LoopShare(() => performance.eventLoopUtilization().idle);
   return new NodeDisk(resolveSyncLimits(syncLimits), share, report, crc32);
-}
-
-/**
- * An open file. Callers get a handle that is never reused, unlike a descriptor, so that a late call cannot reach another file.
- */
-interface OpenFile {
-  readonly fd: number;
-  readonly path: string;
-  /** The lease on the file's directory, if that needs one. */
-  readonly lease: Lease | undefined;
-  /** True if no write of the member depends on this file, whatever its folder. */
-  readonly isBackground: boolean;
-  /** The number of calls in flight: the descriptor is closed after the last of them. */
-  pending: number;
-  closing: boolean;
-  unsyncedBytes: number;
-  bytes: number;
-  /** True if the file's size has changed since the last sync, so that the next sync must also write metadata. */
-  grown: boolean;
-  direct: DirectFile | undefined;
-  /** The time that writes have waited for the device since the last sync. */
-  writingMs: number;
-  /** The time that those writes have waited for a thread, a CPU or the event loop. */
-  waitedMs: number;
-  /** The outcome of a sync that was made together with the last write, for the next call of `sync`. */
-  syncedAhead: CallReport['sync'];
 }
 
 type Written = (written: number | Failure) => void;
@@ -131,21 +106,7 @@ class NodeDisk implements Disk {
         if (error) return settle(diskFailure('open', name, error), mayBeHeld(error, process.platform));
         const { size } = fs.fstatSync(fd);
         const file = this.#nextFile++;
-        this.#files.set(file, {
-          fd,
-          path: name,
-          lease,
-          isBackground,
-          pending: 0,
-          closing: false,
-          unsyncedBytes: 0,
-          bytes: size,
-          grown: mode === 'create',
-          direct: undefined,
-          writingMs: 0,
-          waitedMs: 0,
-          syncedAhead: undefined,
-        });
+        this.#files.set(file, openFile({ fd, path: name, lease, isBackground, bytes: size, grown: mode === 'create' }));
         settle(file);
       });
     this.#retries.run([name], mode === 'create' ? (settle) => whileValid(lease, () => open(settle), settle) : open, done);
@@ -451,21 +412,4 @@ class NodeDisk implements Disk {
 
 function folderOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
-}
-
-/** Works like `fs.writev`, but blocks the event loop. */
-function writeInline(
-  fd: number,
-  chunks: readonly Uint8Array[],
-  offset: number,
-  done: (error: NodeJS.ErrnoException | null, count: number) => void,
-): void {
-  let count: number;
-  try {
-    if (chunks.length === 1) count = fs.writeSync(fd, at(chunks, 0), 0, at(chunks, 0).length, offset);
-    else count = fs.writevSync(fd, chunks, offset);
-  } catch (error) {
-    return done(error as NodeJS.ErrnoException, 0);
-  }
-  done(null, count);
 }
