@@ -1,9 +1,9 @@
-// Run after a build: node packages/server/bench/scans.bench.mjs
+// Run after a build: node packages/server/bench/scans.bench.mjs [RECORDS]
 // Prints the CPU time per record of scans in plain JavaScript, in a mutation and in a query, as medians of interleaved calls.
 import process from 'node:process';
 import { defineState, openMember } from '../dist/index.js';
 
-const [count, batch, rounds] = [50_000, 5000, 31];
+const [count, batch, rounds] = [Number(process.argv[2] ?? 50_000), 5000, 31];
 const scans = {
   find: (state) => state.list.find((job) => job.owner === 'nobody'),
   loop(state) {
@@ -22,7 +22,7 @@ function timed(state, { scan }) {
 }
 
 function fill(state, { from }) {
-  for (let id = from; id < from + batch; id++) {
+  for (let id = from; id < Math.min(from + batch, count); id++) {
     state.list.push({ id, owner: 'ann', tries: 1 });
     state.map[`job${id}`] = { id, owner: 'ann', tries: 1 };
   }
