@@ -10,7 +10,7 @@ export type { CallLimit, CallMemory } from './memory/call-limit.ts';
 export { memoryGateOf } from './memory/gate-of.ts';
 export { limitMemory } from './memory/limit-memory.ts';
 export { MemoryBudget } from './memory/memory-budget.ts';
-export type { MemorySource } from './memory/memory-budget.ts';
+export type { MemorySource } from './memory/memory-source.ts';
 export { addUse, lowerUse, memoryStatus, noMemory, usedShare } from './memory/memory-use.ts';
 export type { MemoryLevel } from './memory/memory-use.ts';
 export { isHistoryId } from './peers/history-id.ts';

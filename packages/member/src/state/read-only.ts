@@ -14,7 +14,7 @@ const minIndexedLength = 64;
  * others. The view throws `E_TOO_LARGE` before it would exhaust the heap of the member that runs `machine`.
  */
 export function readOnly<T extends object>(state: T, machine?: object): T {
-  const patches = (machine as { readonly [applicationKey]?: Application } | undefined)?.[applicationKey]?.patches;
+  const patches = (Reflect.get(machine ?? {}, applicationKey) as Application | undefined)?.patches;
   return new Views(patches).of(state) as T;
 }
 

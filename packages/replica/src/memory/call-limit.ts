@@ -1,5 +1,5 @@
 import type { MemoryUse } from '@quorate/interface';
-import type { MemorySource } from './memory-budget.ts';
+import type { MemorySource } from './memory-source.ts';
 import { addUse, lowerUse, onHeap, usedShare } from './memory-use.ts';
 
 /** What a mutation or a query tells its limit. It passes the same object each time. */

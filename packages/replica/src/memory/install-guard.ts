@@ -1,7 +1,7 @@
 import { failure } from '@quorate/interface';
 import type { MemoryUse, SnapshotMeta, SnapshotSink } from '@quorate/interface';
 import { MemberStop } from '../member-stop.ts';
-import type { MemorySource } from './memory-budget.ts';
+import type { MemorySource } from './memory-source.ts';
 import { addUse, lowerUse, noMemory, onHeap, usedShare } from './memory-use.ts';
 
 const checkEveryBytes = 65_536;

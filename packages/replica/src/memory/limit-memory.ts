@@ -3,7 +3,7 @@ import { applicationOf } from '../deploys/application.ts';
 import type { Replica } from '../replica.ts';
 import { memoryGateOf } from './gate-of.ts';
 import { MemoryBudget } from './memory-budget.ts';
-import type { MemorySource } from './memory-budget.ts';
+import type { MemorySource } from './memory-source.ts';
 
 /** Keeps a plain member that has not started yet within the memory of its process, if the platform knows that. */
 export function limitMemory(

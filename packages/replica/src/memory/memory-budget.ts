@@ -1,21 +1,9 @@
 import type { Host, MemoryUse } from '@quorate/interface';
 import { growthPerByte } from './growth-window.ts';
+import type { MemorySource } from './memory-source.ts';
 import { addUse, lowerUse, memoryStatus, noMemory, onHeap, usedShare } from './memory-use.ts';
 import type { MemoryStatus } from './memory-use.ts';
 import type { StateMeter } from './state-meter.ts';
-
-/** What a platform knows about the memory of its process. */
-export interface MemorySource {
-  /** What the states of a member or node may use together. */
-  readonly limit: MemoryUse;
-  /** The result of `allocated` at which the process is about to run out of memory. Default: unknown. */
-  readonly capacity?: MemoryUse;
-  /** Returns what the process holds beyond an empty member, including garbage. It must be cheap. */
-  allocated(): MemoryUse;
-  collectGarbage(): void;
-  /** Is told the size of each applied command, whose buffer will soon be garbage. It must be cheap. Default: none. */
-  noteApplied?(commandBytes: number): void;
-}
 
 /** A state of unknown make counts double, because its snapshots are commonly built in one piece. */
 const unknownWeight = 2;
