@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defineState, type Output } from '../../src/index.ts';
+import { Chain } from '../../src/state/mutations/chain.ts';
 import { protocols, times } from '../fixtures/cluster.ts';
 import { Deployed } from '../fixtures/deploys.ts';
 
@@ -36,6 +37,7 @@ const excessive: Record<string, (state: State, out: Output) => unknown> = {
   'changes a third of the records': (s) => repeat(8000, (i) => s.points[i]?.fill(2)),
   'only reads every record': (s) => sum(s.points),
   'catches the error': (s) => catching(() => sum(s.points)),
+  'catches the error, and returns nothing': (s) => void catching(() => sum(s.points)),
   'catches each error, and goes on': (s) => repeat(pointCount, (i) => catching(() => s.points[i]?.fill(2))),
   'stores long texts, and drops them': (s) => (repeat(100, () => s.other.push({ texts: [long] })), (s.other.length = 0)),
   'stores long lists, and drops them': (s) => (repeat(100, () => s.other.push(times(5000, 0))), (s.other.length = 0)),
@@ -109,11 +111,11 @@ describe('with little memory for a call', () => {
 });
 
 describe('in a process whose heap is nearly full', () => {
-  const heap = { live: 0, garbage: 0, collections: 0 };
+  const heap = { live: 0, garbage: 0, collections: 0, growth: 0 };
   let cluster: Deployed;
   beforeAll(async () => {
     const collectGarbage = (): void => void Object.assign(heap, { garbage: 0, collections: heap.collections + 1 });
-    const allocated = () => onHeap(heap.live + heap.garbage);
+    const allocated = () => onHeap((heap.live += heap.growth) + heap.garbage);
     cluster = await started({ limit: onHeap(35 * mib), capacity: onHeap(100 * mib), allocated, collectGarbage });
   });
   const read = (look: unknown) => cluster.world.run(cluster.get('b').read(look as never));
@@ -147,12 +149,26 @@ describe('in a process whose heap is nearly full', () => {
     await expect(read({ type: 'sum' })).rejects.toMatchObject(tooLarge('process of b'));
   });
 
+  it('a call fails if the heap has no room for its measured growth once more', async () => {
+    Object.assign(heap, { live: 10 * mib, garbage: 0, growth: 35 * mib });
+    await expect(read({ type: 'sum' }).finally(() => (heap.growth = 0))).rejects.toMatchObject(tooLarge('process of b'));
+  });
+
   it('a mutation fails while it fills a new list, and small calls go on', async () => {
     Object.assign(heap, { live: 100 * mib, garbage: 0 });
     await expect(cluster.send('a', { type: 'grow' })).rejects.toMatchObject(tooLarge('process of a'));
     await cluster.send('a', { type: 'fill', count: 1 });
     expect(await read({ type: 'size' })).toBe(pointCount + 1);
   });
+});
+
+it('a patch holds its memory only until it is applied', () => {
+  const chain = new Chain(state as never, () => structuredClone(initial), { name: 'c', maxBytes: mib, callLimit: undefined });
+  chain.prepare({ type: 'copy' }, { ordinal: 1, index: 1, clusterMs: 0, wallMs: 0 }, '');
+  chain.proposed(undefined);
+  expect(chain.heldBytes).toBeGreaterThan(0);
+  chain.find('c.1')?.applied();
+  expect(chain.heldBytes).toBe(0);
 });
 
 it('the smallest member sets the memory of a call', async () => {
