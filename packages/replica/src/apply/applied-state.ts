@@ -7,6 +7,7 @@ export interface AppliedState extends Readonly<
 > {
   readonly applied: Index;
   readonly visible: Index;
+  readonly visibleOrdinal: number;
   readonly unapplied: number;
   readonly midCommand: boolean;
 }

@@ -172,7 +172,9 @@ export class Apply<M> {
   }
 
   get due(): boolean {
-    return !this.paused && !this.isHeld && !this.fetching && this.applied < this.open && this.applied < this.stopIndex;
+    // A hold waits for a snapshot, which in turn waits for the listeners of the current command.
+    const isHeld = this.isHeld && this.heldReply === undefined;
+    return !this.paused && !isHeld && !this.fetching && this.applied < this.open && this.applied < this.stopIndex;
   }
 
   /** True while a snapshot is about to replace the state, so that no entries may be applied. */
@@ -447,6 +449,11 @@ export class Apply<M> {
    */
   get visible(): Index {
     return this.collector.step !== undefined ? this.applied : Math.max(this.applied, this.stamp?.index ?? 0);
+  }
+
+  /** The ordinal of the last command whose effect a read can see. */
+  get visibleOrdinal(): number {
+    return this.collector.step === undefined ? this.ordinal : this.ordinal - 1;
   }
 
   /** Adopts the replica's state from a restored snapshot at `index`. */

@@ -61,8 +61,7 @@ export class StateCapture<M> {
   private open(deadlineMs: number, done: (result: CapturedState | ConsensusError) => void): void {
     const { member, apply, snapshots } = this.parts;
     const exports = snapshots.checkpoints?.exports;
-    const { visible: index, clusterMs } = apply;
-    const ordinal = apply.midCommand ? apply.ordinal - 1 : apply.ordinal;
+    const { visible: index, visibleOrdinal: ordinal, clusterMs } = apply;
     if (exports === undefined) {
       const position = { index, ordinal, clusterMs, version: member.versionInForce, commandIds: apply.commandIds.encode() };
       return done(this.stateOf(position, member.machine.snapshot()));

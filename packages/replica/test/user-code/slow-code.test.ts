@@ -1,5 +1,5 @@
 import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
-import type { RuntimeMessage, Tenure } from '@quorate/interface';
+import type { RuntimeMessage, Stamp, Tenure } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { ClientGuard } from '../../src/index.ts';
 import { Cluster } from '../fixtures/cluster.ts';
@@ -66,6 +66,19 @@ test('slow timers of a leader task that are due together run one per turn', () =
   }));
   cluster.world.until(() => turns.length === 6, 'all timers');
   expect(new Set(turns).size).toBe(6);
+});
+
+test('a backup between two listeners has the position of the command that they are told of', () => {
+  const { cluster, leader } = slowCluster(() => ({}));
+  const stamps: Stamp[] = [];
+  for (const _ of numbers) leader.replica.subscribe((_events, stamp) => (stamps.push(stamp), cluster.world.work(40)));
+  cluster.submit(leader, 'set a 1');
+  cluster.world.until(() => stamps.length === 2, 'two listeners');
+  let captured: object | undefined;
+  leader.replica.capture?.('local', cluster.world.nowMs + 1000, (_error, state) => (captured = state));
+  cluster.world.until(() => captured !== undefined, 'the backup');
+  expect(stamps.length).toBeLessThan(6);
+  expect(captured).toMatchObject({ index: stamps[0]?.index, ordinal: stamps[0]?.ordinal });
 });
 
 test('the rest of a forwarded batch is sent to the next leader once, even if its refusal arrives twice', () => {

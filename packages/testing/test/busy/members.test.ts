@@ -184,6 +184,17 @@ test('listeners that wait for their time get each command before the next is app
   expect(heard).toEqual(['0 1', '1 1', '2 1', '0 1', '2 1']);
 });
 
+test('a member that closes between two listeners tells the rest, and takes its snapshot', async () => {
+  await using cluster = await start({ callMs: { listener: 200 } }, 'commands');
+  const { leader, follower } = cluster.callers;
+  let heard = 0;
+  times(40, () => follower.subscribe(() => void (heard += 1)));
+  await leader.execute(book);
+  await cluster.until(() => heard > 0);
+  await follower.close({ timeoutMs: 10_000 });
+  expect([heard, cluster.seen.warnings.filter((text) => text.includes('without a snapshot'))]).toEqual([40, []]);
+});
+
 test('closing a member ends the watchers that wait for their time', async () => {
   await using cluster = await start({ callMs: { scan: 20 } });
   const { leader } = cluster.callers;
