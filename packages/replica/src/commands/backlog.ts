@@ -105,8 +105,8 @@ export class Backlog<M> {
   }
 
   /** True if a command would not be answered by its deadline. */
-  isLate(deadlineMs: number): boolean {
-    return this.nowMs + this.marginMs >= deadlineMs;
+  isLate(deadlineMs: number, nowMs: number = this.nowMs): boolean {
+    return nowMs + this.marginMs >= deadlineMs;
   }
 
   lateError(): ConsensusError {

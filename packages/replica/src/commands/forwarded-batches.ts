@@ -2,6 +2,9 @@ import { at } from '@quorate/interface';
 import type { ConsensusErrorCode, Forward, LinkId } from '@quorate/interface';
 import type { Uses } from '../components.ts';
 import type { Member } from '../member.ts';
+import { lateText } from './backlog.ts';
+import { timeoutAt } from './forwarded-timeouts.ts';
+import type { FailedPrepare } from './forwarding.ts';
 import { preload, preloads } from './preloading.ts';
 import type { Proposals } from './proposals.ts';
 
@@ -63,6 +66,7 @@ export class ForwardedBatches<M> {
   work(): void {
     const { backlog } = this.proposals;
     this.isHeld = false;
+    if (backlog.exists) this.dropLate();
     if (this.queue.length === 0) return backlog.drained('forwarded');
     // Refusals need no time slice, and must not wait for one.
     const mayRun = this.member.leading && this.member.state === 'running';
@@ -84,6 +88,28 @@ export class ForwardedBatches<M> {
 
   nextDeadlineMs(now: number): number {
     return this.isHeld ? now + this.member.options.limits.retryMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** Drops the oldest commands without waiting for a time slice, so that their callers learn the outcome before they give up. */
+  private dropLate(): void {
+    const { backlog, patches, parts } = this.proposals;
+    const nowMs = this.member.now();
+    for (let frame = this.queue[0]; frame !== undefined; frame = this.queue[0]) {
+      const { link, message, raw, arrivedMs } = frame;
+      const dropped: FailedPrepare[] = [];
+      for (; frame.count < message.lengths.length; frame.start += at(message.lengths, frame.count++)) {
+        if (
+          !backlog.isLate(arrivedMs + timeoutAt(message, frame.count), nowMs) ||
+          patches?.logsLate(raw[frame.start + 1]) === true
+        )
+          break;
+        dropped.push({ position: frame.count, why: `E_TIMEOUT: ${lateText}` });
+      }
+      if (dropped.length > 0) parts.forwarding.reportPrepareFailures(link, message.token, dropped);
+      if (frame.count < message.lengths.length) return;
+      this.queue.shift();
+      this.queuedBytes -= raw.length;
+    }
   }
 
   /** Returns false if the batch was refused, or `isHeld` has been set. */

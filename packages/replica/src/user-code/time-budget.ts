@@ -100,8 +100,8 @@ export class TimeBudget {
       }
     const busy = this.shares.filter(({ waiting }) => waiting.size > 0);
     const sliceMs = Math.max(this.sliceMs, Math.min(elsewhereMs, maxRoundMs) / Math.max(busy.length, 1));
-    // Rounds in which all that wait would only pay their debts are skipped.
-    const addedMs = sliceMs + Math.max(0, Math.min(...busy.map(({ creditMs }) => -creditMs)));
+    // Rounds in which all that wait would only pay their debts are skipped. All time of the rest of the process pays debts too.
+    const addedMs = Math.max(sliceMs + Math.max(0, Math.min(...busy.map(({ creditMs }) => -creditMs))), elsewhereMs);
     let isLeft = false;
     for (const share of this.shares) {
       if (share.runs > 0) share.admits = share.creditMs > 0 ? 2 * share.runs : share.runs;

@@ -70,6 +70,13 @@ test('slices grow to the time that the rest of the process takes, up to 50 ms to
   ]);
 });
 
+test('the time of a busy program pays for a long call', () => {
+  const { queue, runAll } = loop();
+  queue('a', 'apply', 300, 2);
+  queue('r', 'reads', 1, 500);
+  expect(runAll(200).findLastIndex((calls) => calls.includes('a'))).toBeLessThan(5);
+});
+
 test('the claims of one kind take turns, and few are woken in vain', () => {
   const { state, queue, runAll } = loop();
   const names = Array.from({ length: 26 }, (_, i) => String.fromCodePoint(97 + i));

@@ -84,6 +84,16 @@ test.each(['n1', 'n2'] as const)(
   },
 );
 
+test('a follower learns in time of dropped mutations, although queries and the mutations of the leader come between', async () => {
+  await using cluster = await start({ callMs: { book: 100, scan: 100 } });
+  const { leader, follower } = cluster.callers;
+  const others = outcomes(times(40, () => [leader.execute(book, patient), leader.read(scan, patient)]).flat());
+  const calls: Promise<unknown>[] = [];
+  for (let i = 0; i < 60; i++, await cluster.advance(50)) calls.push(outcomes([follower.execute(book, { timeoutMs: 2000 })]));
+  expect((await Promise.all(calls)).filter((one) => 'E_TIMEOUT unknown' in (one as object)).length).toBeLessThan(3);
+  expect(await others).toEqual({ ok: 80 });
+});
+
 test('each forwarded mutation keeps its own deadline', async () => {
   await using cluster = await start({ callMs: { book: 40 } });
   const calls = times(60, (i) => cluster.callers.follower.execute(book, { timeoutMs: i === 30 ? 500 : 10_000 }));
