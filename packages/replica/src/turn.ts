@@ -8,6 +8,7 @@ import type { CoreDriver } from './core-driver.ts';
 import { stalledReason } from './disk-health/disk-health.ts';
 import type { JournalWatch } from './disk-health/journal-watch.ts';
 import type { Divergence } from './divergence/divergence.ts';
+import { entriesBetween } from './eras/era.ts';
 import type { Eras } from './eras/eras.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
@@ -288,7 +289,7 @@ export class Turn<M> {
     // On a node one replica must not take the slice of all.
     const maxMs = member.share === undefined ? Number.POSITIVE_INFINITY : member.options.limits.sliceMs;
     const hasApplied = apply.slice(Math.min(claim.untilMs, claim.startMs + maxMs));
-    apply.noteCost(claim.end(apply.due) - claim.startMs, applied);
+    apply.cost.add(claim.end(apply.due) - claim.startMs, entriesBetween(applied, apply.applied));
     if (!hasApplied) return;
     member.step({ type: 'applied', index: apply.applied });
     // The log has room for more of the backlog.

@@ -163,7 +163,7 @@ describe('in a process whose heap is nearly full', () => {
 });
 
 it('a patch holds its memory only until it is applied', () => {
-  const chain = new Chain(state as never, () => structuredClone(initial), { name: 'c', maxBytes: mib, callLimit: undefined });
+  const chain = new Chain(state, () => structuredClone(initial), { name: 'c', maxBytes: mib, callLimit: undefined });
   chain.prepare({ type: 'copy' }, { ordinal: 1, index: 1, clusterMs: 0, wallMs: 0 }, '');
   chain.proposed(undefined);
   expect(chain.heldBytes).toBeGreaterThan(0);

@@ -1,5 +1,6 @@
 import { ConsensusError, invariant, isFailure, lastOf } from '@quorate/interface';
 import type { EntryBatch, Index, Stamp, WriteNumber } from '@quorate/interface';
+import { ApplyCost } from './apply-cost.ts';
 import type { CommandIdTable } from './command-id-table.ts';
 import { EntryCursor } from './entry-cursor.ts';
 import { Listeners } from './listeners.ts';
@@ -20,8 +21,6 @@ import type { Waiters } from '../commands/waiters.ts';
 import { baseAfter, entriesBetween, sealedEra } from '../eras/era.ts';
 import type { Era } from '../eras/era.ts';
 
-/** The weight that earlier time slices keep in `msPerEntry` with each new one. */
-const costDecay = 0.9;
 /**
  * The maximum number of steps of a long-running command per time slice. The time limit allows about as many; this one matters if
  * the clock stands still within a turn, as in the simulator.
@@ -52,8 +51,7 @@ export class Apply<M> {
   readonly sessions: SessionTable;
   readonly commandIds: CommandIdTable;
   readonly listeners: Listeners<M>;
-  /** The recent average time for applying an entry, with its listeners and its caller's callback. */
-  msPerEntry = 0;
+  readonly cost: ApplyCost = new ApplyCost();
   /** True while the state machine's engine has too many changes to take more, and during the snapshot of a stop. */
   isHeld = false;
   /**
@@ -70,7 +68,6 @@ export class Apply<M> {
   private readonly fetcher: EntryFetcher<M>;
   private cursor: EntryCursor;
   private readonly interpreter: Interpreter;
-  private readonly cost = { ms: 0, entries: 0 };
   /** The end of the current time slice. */
   private untilMs = 0;
   /** The reply to the current command, while not all listeners have been told of it. */
@@ -216,14 +213,6 @@ export class Apply<M> {
       done += 1;
     }
     if (done > 0) this.gated.splice(0, done);
-  }
-
-  /** Notes the duration of a time slice that began after the entry `before`. */
-  noteCost(ms: number, before: Index): void {
-    const { cost } = this;
-    cost.ms = costDecay * cost.ms + ms;
-    cost.entries = costDecay * cost.entries + entriesBetween(before, this.applied);
-    this.msPerEntry = cost.ms / Math.max(cost.entries, 1);
   }
 
   /** Applies entries until the given time, and at least one. Returns true if it has finished any. */

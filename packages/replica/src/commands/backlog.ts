@@ -1,4 +1,5 @@
 import type { ConsensusError, Index } from '@quorate/interface';
+import type { ApplyCost } from '../apply/apply-cost.ts';
 import { entriesBetween } from '../eras/era.ts';
 import type { Member } from '../member.ts';
 import type { Claim } from '../user-code/time-budget.ts';
@@ -9,7 +10,7 @@ export type Source = 'own' | 'forwarded';
 
 interface BacklogParts<M> {
   readonly member: Member<M>;
-  readonly apply: { readonly applied: Index; readonly msPerEntry: number };
+  readonly apply: { readonly applied: Index; readonly cost: ApplyCost };
 }
 
 /** Each slice of `prepare` ends with a write and a sync, so it is this many times as long as the others, and comes less often. */
@@ -51,7 +52,7 @@ export class Backlog<M> {
   /** False if commands pass without users' code, and so need none of the other methods. */
   get isNeeded(): boolean {
     const { member, apply } = this.parts;
-    return member.options.stateMachine.prepare !== undefined || member.memory.isFull || apply.msPerEntry >= slowApplyMs;
+    return member.options.stateMachine.prepare !== undefined || member.memory.isFull || apply.cost.msPerEntry >= slowApplyMs;
   }
 
   /** True while commands have been left for a later turn. */
@@ -132,9 +133,9 @@ export class Backlog<M> {
   /** Committed entries must run, so the log holds only as many unapplied ones as take half of `limits.waitMs`. */
   private roomInLog(): number {
     const { member, apply } = this.parts;
-    if (apply.msPerEntry < slowApplyMs) return Number.POSITIVE_INFINITY;
+    if (apply.cost.msPerEntry < slowApplyMs) return Number.POSITIVE_INFINITY;
     const open = this.runs.list.reduce((sum, { count, reported }) => sum + count - reported, 0);
     const unapplied = entriesBetween(apply.applied, Math.max(member.core?.status().last ?? 0, apply.applied));
-    return Math.ceil(member.options.limits.waitMs / 2 / apply.msPerEntry) - unapplied - open;
+    return Math.ceil(member.options.limits.waitMs / 2 / apply.cost.msPerEntry) - unapplied - open;
   }
 }

@@ -1,6 +1,7 @@
 import { at, invariant, payloadBytes } from '@quorate/interface';
 import type { ConsensusError, ConsensusErrorCode, Index, LinkId, RejectReason } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
+import type { ApplyCost } from '../apply/apply-cost.ts';
 import type { Ending, Uses } from '../components.ts';
 import { applicationOf } from '../deploys/application.ts';
 import type { EngineWatch } from '../disk-health/engine-watch.ts';
@@ -34,7 +35,7 @@ import { waiterFlags, type Waiters, waiterStates } from './waiters.ts';
 export interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt' | 'backlog' | 'patches'> {
   readonly features: Uses<Features<M>, 'obstacle' | 'entryObstacle'>;
   readonly clock: ClusterClock;
-  readonly apply: PatchParts<M>['apply'] & { readonly msPerEntry: number };
+  readonly apply: PatchParts<M>['apply'] & { readonly cost: ApplyCost };
   readonly links: RefusalParts<M>['links'] & PeerLinks;
   /** Defined if the state is on disk. */
   readonly engineWatch: Pick<EngineWatch<M>, 'preloaded'> | undefined;

@@ -13,7 +13,9 @@ function loop() {
       do {
         state.nowMs += costMs;
         state.calls.push(name);
-      } while (--left.count > 0 && state.nowMs < claim.untilMs);
+        left.count -= 1;
+        if (left.count === 0) break;
+      } while (state.nowMs < claim.untilMs);
       claim.end(left.count > 0);
     };
     const claim = budget.claim(kind, () => void ((state.wakes += 1), state.ready.push(work)));
