@@ -13,7 +13,7 @@ interface Job {
   readonly call: FileCall;
   readonly done: Finished<unknown>;
   /** The copy of a write's data that the thread reads. */
-  buffer?: Uint8Array;
+  buffer?: Buffer;
 }
 
 interface Answer extends CallReport {
@@ -30,7 +30,7 @@ export class JournalThread implements FileCalls {
   readonly #report: (text: string) => void;
   /** The unanswered calls, oldest first. Each caller waits for its answer, which bounds their number. */
   readonly #jobs: Job[] = [];
-  readonly #spareBuffers: Uint8Array[] = [];
+  readonly #spareBuffers: Buffer[] = [];
   #worker: Worker | undefined;
   #isReady = false;
   /** Deno's descriptors may belong to one thread, and a worker would escape Node's permission model. */
@@ -85,11 +85,12 @@ export class JournalThread implements FileCalls {
     if (name !== 'writev') return this.#post({ name, args });
     const [fd, chunks, position] = args as [number, readonly Uint8Array[], number];
     job.buffer =
-      this.#spareBuffers.pop() ?? new Uint8Array(new GrowableBuffer(bufferBytes, { maxByteLength: bufferBytes }), 0, bufferBytes);
+      this.#spareBuffers.pop() ?? Buffer.from(new GrowableBuffer(bufferBytes, { maxByteLength: bufferBytes }), 0, bufferBytes);
     let bytes = 0;
     for (const chunk of chunks) {
       const part = chunk.length <= bufferBytes - bytes ? chunk : chunk.subarray(0, bufferBytes - bytes);
-      job.buffer.set(part, bytes);
+      // V8 copies into shared memory byte by byte, which makes `set` seven times slower than `fill`.
+      if (part.length > 0) job.buffer.fill(part, bytes, bytes + part.length);
       bytes += part.length;
     }
     this.#post({ name, args: [fd, bytes, position, job.buffer.buffer], thenSync: bytes < bufferBytes ? thenSync : undefined });
