@@ -1,4 +1,5 @@
 import type { ReplicaObserver } from '@quorate/replica';
+import { TimeBudget } from '@quorate/replica/internal';
 import { expect, test, vi } from 'vitest';
 import { watchBank } from '../../src/workloads/mutations/program/watch-bank.ts';
 
@@ -15,11 +16,12 @@ test.each([
     vi.fn<() => void>(),
   ];
   const bank = { revision: 0 };
+  const userTime = { budget: new TimeBudget({ monotonicMs: () => 0, endOfTurn: () => undefined }, 2) };
   watchBank({
     scene: { world: { ledger: { violate } } },
     record: { id: 1 },
     host: { at, monotonicMs: () => 0 },
-    replica: { hooks: { observe, servePolls: () => false } },
+    replica: { hooks: { observe, servePolls: () => false }, parts: { member: { userTime } } },
     machine: { state: () => bank },
     count: () => undefined,
   } as never);
@@ -27,7 +29,11 @@ test.each([
   for (const [i, step] of steps.entries()) {
     const [what, revision] = step.split(' ');
     bank.revision = Number(revision);
-    if (what === 'pay') observer.applied([{ json: JSON.stringify(bank) }], { index: i + 1 } as never, false);
+    if (what === 'pay') {
+      const [events, stamp] = [[{ json: JSON.stringify(bank) }], { index: i + 1 } as never];
+      observer.applied(events, stamp, false);
+      for (const listener of observer.listeners ?? []) listener(events, stamp);
+    }
     if (what === 'restore') observer.restored(i + 1, false);
     at.mock.lastCall?.[1]();
   }

@@ -1,4 +1,4 @@
-import { argumentError, checkBytes, decodeText, describeValue } from '@quorate/interface';
+import { argumentError, checkBytes, checkCallOptions, decodeText, describeValue } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
 import { checkCommandId, scaledWaitMs } from '@quorate/interface/internal';
 import type {
@@ -157,6 +157,7 @@ function plainReads(
     async read(look, options) {
       if (typeof look !== 'function') return decodeResult(await read(encodeQuery(look, 'look'), options)) as never;
       const found: { local?: PlainMachine<object> } = {};
+      checkCallOptions(options, 0);
       const deadlineMs = deadlineOf(target.context, options);
       const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
       // Commands that are applied before `look` runs only make the local state newer.

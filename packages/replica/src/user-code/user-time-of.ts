@@ -1,13 +1,13 @@
 import { invariant } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
-import { MemberRuntime } from '../member-runtime.ts';
+import type { MemberRuntime } from '../member-runtime.ts';
 import type { Replica } from '../replica.ts';
 import { ResourcePool, type SharedResources } from '../sharing/shared-resources.ts';
 import type { UserTime } from './user-time.ts';
 
 /** Returns what limits and measures users' code on a replica. A replica that `createReplica` did not make has nothing. */
 export function userTimeOf(replica: Replica): UserTime | undefined {
-  return replica instanceof MemberRuntime ? replica.parts.member.userTime : undefined;
+  return (replica as Partial<MemberRuntime<unknown>>).parts?.member.userTime;
 }
 
 /** Returns what limits and measures users' code on a node. */

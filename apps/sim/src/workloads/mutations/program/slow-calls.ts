@@ -11,15 +11,17 @@ const aftereffectMs = 3000;
 const burstCalls = 40;
 
 /**
- * Makes the program's functions slow for a while. In half of these plans no other fault is near. In the others a single call may outlast an
+ * Makes the program's functions slow for a while. In some of these plans no other fault is near. In the others a single call may outlast an
  * election timeout.
  */
 export function withSlowCalls(plan: Plan): Plan {
   const next = createRandomSource(plan.seed).stream(drawKinds.plan, 601);
   if (plan.program === undefined || hasScenario(plan) || next() >= share) return plan;
-  const forMs = 2000 + next() * 3000;
-  const atMs = (0.2 + 0.5 * next()) * plan.chaosMs;
-  const isAlone = next() < 0.5;
+  const forMs = 2000 + next() * 1000;
+  // The restarts of a deploy must stay in the plan, so a period without other faults has to end before the first.
+  const hasRoom = aftereffectMs + forMs + aftereffectMs < (plan.program.releases[1]?.fromMs ?? plan.chaosMs);
+  const isAlone = hasRoom && next() < 0.7;
+  const atMs = isAlone ? aftereffectMs : (0.2 + 0.5 * next()) * plan.chaosMs;
   const callMs = isAlone ? pick([3, 40, 300], next()) : pick([0.01, 0.1, 0.5, 3], next()) * plan.electionTimeoutMs;
   const base = isAlone ? withRoomForLoad(plan, atMs, forMs + aftereffectMs) : plan;
   return { ...base, program: { ...plan.program, slowCalls: { atMs, forMs, callMs } } };
