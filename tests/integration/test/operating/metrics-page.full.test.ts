@@ -52,7 +52,7 @@ test('the page on metrics has those that members serve, and no other', async () 
     ...(await servedByHealth()),
     ...(await servedByTable()),
   ]);
-  // These exist only with an engine, with TLS, or during a change of the members.
-  const conditional = /^quorate_(?:engine|certificate|pending_change)_/u;
+  // These exist only with an engine, with TLS, with a plain state, during a wait for the pool, or during a change of the members.
+  const conditional = /^quorate_(?:engine|certificate|function|journal_waits|pending_change)_/u;
   expect([...documented].filter((name) => !conditional.test(name)).toSorted()).toEqual([...names].toSorted());
 });
