@@ -157,6 +157,8 @@ function plainReads(
     async read(look, options) {
       if (typeof look !== 'function') return decodeResult(await read(encodeQuery(look, 'look'), options)) as never;
       const found: { local?: PlainMachine<object> } = {};
+      // The general check would advise the session level, which groups lack.
+      consistencyOf(options);
       checkCallOptions(options, 0);
       const deadlineMs = deadlineOf(target.context, options);
       const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
