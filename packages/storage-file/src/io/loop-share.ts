@@ -6,6 +6,8 @@ const maxSyncShare = 0.05;
 const minOtherShare = 0.2;
 /** A faster sync costs the event loop little more than handing it to a thread and waking up for the answer. */
 const minSyncMs = 0.5;
+/** A fast disk also needs time to transfer a batch. Without this allowance a member at full load would take its disk for slow. */
+const bytesPerMs = 131_072;
 
 /** Tells whether syncs take too much of the event loop from other work, or would if they ran there. */
 export class LoopShare {
@@ -23,10 +25,10 @@ export class LoopShare {
     this.#idleMs = idleMs;
   }
 
-  /** Records a sync that ended at `nowMs`. `perUnitMs` allows for the size of its batch, and `blockedMs` is its time in the loop. */
-  record(durationMs: number, perUnitMs: number, blockedMs: number, nowMs: number): void {
+  /** Records a sync that ended at `nowMs`. `bytes` is the size of its batch, and `blockedMs` is its time in the loop. */
+  record(durationMs: number, bytes: number, blockedMs: number, nowMs: number): void {
     this.#syncs++;
-    if (perUnitMs < minSyncMs) this.#fastSyncs++;
+    if (durationMs < minSyncMs + bytes / bytesPerMs) this.#fastSyncs++;
     this.#syncMs += durationMs;
     this.#blockedMs += blockedMs;
     const began = this.#began;

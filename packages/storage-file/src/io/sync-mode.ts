@@ -79,7 +79,7 @@ export function createSyncGauge(
       const counted = Math.min(perUnitMs, limits.slowMs * outlier);
       averageMs += (counted - averageMs) * weight;
       recent[seen++ % recentCount] = perUnitMs;
-      share?.record(durationMs, perUnitMs, mode === 'inline' ? elapsedMs : 0, nowMs);
+      share?.record(durationMs, bytes, mode === 'inline' ? elapsedMs : 0, nowMs);
       const takesTooMuch = share?.isTooLarge === true;
       if (mode === 'inline') {
         const slow = durationMs >= limits.stallMs || averageMs >= limits.slowMs || takesTooMuch;

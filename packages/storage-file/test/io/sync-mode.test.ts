@@ -169,6 +169,8 @@ describe('syncs below slowMs', () => {
     ['stay in a busy loop if they are rare', { syncMs: 1.5, otherMs: 40 }, 'inline'],
     ['stay in a busy loop if the disk is fast', { syncMs: 0.3, otherMs: 1 }, 'inline'],
     ['stay in a busy loop if only their size makes them slow', { syncMs: 1.2, otherMs: 2, bytes: 400_000 }, 'inline'],
+    ['stay in the loop of a member at full load on a fast disk', { syncMs: 0.9, otherMs: 2, bytes: 100_000 }, 'inline'],
+    ['leave a busy loop although their batches are large', { syncMs: 1.8, otherMs: 2, bytes: 100_000 }, 'inline,pool'],
   ])('%s', (_, cycle, modes) => {
     expect(sharedLoop()(3000, cycle)).toBe(modes);
   });
