@@ -1,4 +1,6 @@
+import { pbkdf2 } from 'node:crypto';
 import { crc32, encodeText } from '@quorate/interface';
+import { type PoolProbe, poolProbeKey } from '@quorate/interface/internal';
 import { describe, expect, test } from 'vitest';
 import { DeadlineHeap } from '../src/deadline-heap.ts';
 import type { Deadline } from '../src/deadline-heap.ts';
@@ -134,4 +136,11 @@ test('the heap agrees with sorting, whatever is added and removed', () => {
       expect(heap.size).toBe(model.length);
     }
   }
+});
+
+test('the probe of the thread pool waits behind earlier jobs', async () => {
+  let finished = 0;
+  for (let i = 0; i < 32; i++) pbkdf2('password', 'salt', 2000, 32, 'sha256', () => finished++);
+  await new Promise<void>((resolve) => void (nodeHost() as PoolProbe)[poolProbeKey]?.(resolve));
+  expect(finished).toBeGreaterThan(0);
 });

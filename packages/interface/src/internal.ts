@@ -16,3 +16,4 @@ export { saturationText } from './pacing/saturation.ts';
 export { fragmentsBit, pacedClientVersion } from './pacing/format.ts';
 export { heldFileAdvice, heldFilePauseMs, HeldFileRetries, mayBeHeld } from './storage/held-files.ts';
 export { directorySyncFlags, lacksDirectorySync } from './storage/directory-sync.ts';
+export { type PoolProbe, poolProbeKey } from './pool-probe.ts';

@@ -1,5 +1,4 @@
 import type { Host } from '@quorate/interface';
-import { chargeKey, type ChargingHost } from '@quorate/replica/internal';
 import { CoarseTimers } from './coarse-timers.ts';
 
 /** How long the loop runs replicas before it lets the event loop handle input. */
@@ -48,7 +47,8 @@ export class NodeLoop {
       at: (deadlineMs, run) => timers.at(deadlineMs, run),
       crc32: host.crc32,
     };
-    Object.assign(this.host, { [chargeKey]: (host as ChargingHost)[chargeKey] });
+    // The optional abilities of a host have symbols as keys.
+    for (const key of Object.getOwnPropertySymbols(host)) Reflect.set(this.host, key, Reflect.get(host, key));
   }
 
   /** Asks for a turn that ends with both flushes. Within a turn, that is the current one. */

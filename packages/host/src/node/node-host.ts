@@ -1,5 +1,7 @@
+import { randomFill } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import type { Host } from '@quorate/interface';
+import { type PoolProbe, poolProbeKey } from '@quorate/interface/internal';
 import { detach } from '../detach.ts';
 import { secureRandom } from '../secure-random.ts';
 import { createTimers } from '../timers.ts';
@@ -20,7 +22,9 @@ export function nodeHost(): NodeHost {
   // event loop.
   const turn = createTurn((run) => setImmediate(run));
   const timers = createTimers(() => performance.now());
+  const probe: PoolProbe = { [poolProbeKey]: (done) => randomFill(new Uint8Array(1), () => done()) };
   return {
+    ...probe,
     monotonicMs: performance.now.bind(performance),
     wallMs: () => Date.now(),
     random: secureRandom,

@@ -89,8 +89,8 @@ export class DiskHealth<M> {
     this.note(this, checks >= checksUntilStall ? `the disk has completed no write for ${checks * this.checkMs} ms` : undefined);
   }
 
-  /** Called at a check at which the journal's write still waits for a thread, which says nothing about the disk. */
-  journalQueued(now: number): void {
+  /** Called at a check at which a write of the journal or the engine still waits for a thread, which says nothing about the disk. */
+  noteQueued(now: number): void {
     if (now < (this.journalTarget.queueWarningAtMs ?? Number.NEGATIVE_INFINITY)) return;
     this.journalTarget.queueWarningAtMs = now + queueWarningEveryMs;
     this.member.log(

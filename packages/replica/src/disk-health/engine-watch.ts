@@ -1,4 +1,5 @@
 import type { DurableState } from '@quorate/interface';
+import { type PoolProbe, poolProbeKey } from '@quorate/interface/internal';
 import type { Member } from '../member.ts';
 import type { EngineStatus } from '../replica-status.ts';
 import { checksUntilHang, checksUntilStall } from './disk-health.ts';
@@ -10,6 +11,9 @@ interface Wait {
   readonly subject: Subject;
   checks: number;
   progress: number | undefined;
+  /** True while a trivial job of the previous check still waits in the thread pool. */
+  isProbing: boolean;
+  queuedChecks: number;
   timer?: { cancel(): void };
 }
 
@@ -72,7 +76,7 @@ export class EngineWatch<M> {
   private begin(kind: 'call' | 'pressure' | 'preload', subject: Subject): void {
     if (this.waits.has(kind)) return;
     const { member } = this;
-    const wait: Wait = { subject, checks: 0, progress: this.progress() };
+    const wait: Wait = { subject, checks: 0, progress: this.progress(), isProbing: false, queuedChecks: 0 };
     const arm = (): void => {
       wait.timer = member.options.host.at(member.now() + member.diskHealth.checkMs, () => {
         // Only a leader preloads, and only a call can outlast its member. That is reported once.
@@ -91,7 +95,10 @@ export class EngineWatch<M> {
   private check(wait: Wait, isCall: boolean): void {
     const { member } = this;
     const progress = this.progress();
-    wait.checks = Object.is(progress, wait.progress) ? wait.checks + 1 : 0;
+    const isStuck = Object.is(progress, wait.progress);
+    if (isStuck && this.waitsForPool(wait)) return member.diskHealth.noteQueued(member.now());
+    wait.checks = isStuck ? wait.checks + 1 : 0;
+    if (!isStuck) wait.queuedChecks = 0;
     wait.progress = progress;
     if (wait.checks === 0) return member.diskHealth.note(wait, undefined);
     const what = wait.subject === 'pressure' ? 'has held back commands' : `has not finished its ${wait.subject}`;
@@ -106,6 +113,15 @@ export class EngineWatch<M> {
     if (!isCall && member.leading && wait.checks % checksUntilHang === 0)
       member.post(() => member.diskHealth.handOverUnsettled(cause));
     return member.diskHealth.engineWaited(wait, lateChecks, cause);
+  }
+
+  /** An engine's calls may wait behind the application's jobs. The excuse is limited, because calls to a hung disk also fill the pool. */
+  private waitsForPool(wait: Wait): boolean {
+    if (wait.isProbing) return ++wait.queuedChecks <= checksUntilHang;
+    const probe = (this.member.options.host as PoolProbe)[poolProbeKey];
+    wait.isProbing = probe !== undefined;
+    probe?.(() => (wait.isProbing = false));
+    return false;
   }
 
   private end(kind: 'call' | 'pressure' | 'preload'): void {

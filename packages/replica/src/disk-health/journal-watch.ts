@@ -50,7 +50,7 @@ export class JournalWatch<M> {
     if (this.stallChecks >= checksUntilStall) return;
     const { diskHealth } = this.parts.member;
     if (now >= this.stallCheckAtMs) {
-      if (this.waitsForPool()) diskHealth.journalQueued(now);
+      if (this.waitsForPool()) diskHealth.noteQueued(now);
       else diskHealth.journalWaited(++this.stallChecks);
     } else if (Number.isFinite(this.stallCheckAtMs)) return;
     this.stallCheckAtMs = this.stallChecks >= checksUntilStall ? Number.POSITIVE_INFINITY : now + diskHealth.checkMs;

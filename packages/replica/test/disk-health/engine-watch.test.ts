@@ -1,4 +1,5 @@
 import type { DurableState } from '@quorate/interface';
+import { poolProbeKey } from '@quorate/interface/internal';
 import { expect, test } from 'vitest';
 import { EngineWatch } from '../../src/disk-health/engine-watch.ts';
 import type { Member } from '../../src/member.ts';
@@ -39,4 +40,22 @@ test.each([
     check();
   }
   expect(handovers).toBe(expected);
+});
+
+test.each([
+  ['an idle pool', true, 5],
+  ['a busy pool', false, 65],
+])('beside %s (idle: %s), an engine without progress is blamed at check %i', (_, isIdle, expected) => {
+  let [check, checks, queued] = [() => {}, 0, 0];
+  const warnings: string[] = [];
+  const host = {
+    at: (_ms: number, run: () => void) => ((check = run), { cancel() {} }),
+    [poolProbeKey]: (done: () => void) => isIdle && done(),
+  };
+  const diskHealth = { checkMs: 100, note() {}, engineWaited() {}, noteQueued: () => queued++ };
+  const log = (_level: string, text: string) => warnings.push(text);
+  const member = { alive: true, now: () => 0, log, diskHealth, options: { host, stateMachine: {} } };
+  new EngineWatch(member as never, {} as DurableState, { isFull: false }).calling('checkpoint');
+  for (; warnings.length === 0 && checks < 100; checks++) check();
+  expect([checks, queued]).toEqual([expected, expected - 5]);
 });
