@@ -96,9 +96,9 @@ test("a node restores a member's backup, and refuses bad files without creating 
   expect(readdirSync(file('')).toSorted()).toEqual(['backup', 'damaged', 'n1', 'streamed']);
   expect((await node.listGroups()).map(({ name }) => name)).toEqual(['diary']);
 
-  // These exist only with an engine, once a function of a plain state has run, or during a change of the members.
-  const conditional =
-    /^quorate_node_(?:database_|function_|engine_(?:damaged|free_bytes|pressure|wait_seconds)|pending_change_)/u;
+  await (await node.createGroup('room', { machine: 'room' })).execute('ada', callOptions);
+  // These exist only with an engine, or during a change of the members.
+  const conditional = /^quorate_node_(?:database_|engine_(?:damaged|free_bytes|pressure|wait_seconds)|pending_change_)/u;
   const documented = readFileSync(new URL('../../../../docs/reference/metrics.md', import.meta.url), 'utf8').match(
     /(?<=`)quorate_(?:node|state_memory|memory_limit|heap_limit)_\w+(?=`)/gu,
   );

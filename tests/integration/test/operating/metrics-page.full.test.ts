@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { type MemberCluster, startCluster, startHealthCluster, startTableCluster } from '@quorate/processes';
+import { testCluster } from '@quorate/testing';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 
 const root = new URL('../../../../', import.meta.url);
@@ -35,8 +36,17 @@ async function servedByTable(): Promise<readonly string[]> {
   return (await namesAt(urls)).filter((name) => !name.startsWith('quorate_node_'));
 }
 
+async function servedForFunctions(): Promise<readonly string[]> {
+  await using plain = await testCluster({ size: 1, state: { name: 'empty', initial: {}, apply: () => 0 } });
+  await plain.members.n1.execute(0);
+  return namesIn(plain.members.n1.metrics()).filter((name) => name.startsWith('quorate_function_'));
+}
+
 async function namesAt(urls: readonly string[]): Promise<readonly string[]> {
-  const text = (await Promise.all(urls.map(async (url) => (await fetch(`${url}/metrics`)).text()))).join('\n');
+  return namesIn((await Promise.all(urls.map(async (url) => (await fetch(`${url}/metrics`)).text()))).join('\n'));
+}
+
+function namesIn(text: string): readonly string[] {
   return [...text.matchAll(/^# TYPE (\S+)/gmu)].map(([, name = '']) => name);
 }
 
@@ -51,8 +61,9 @@ test('the page on metrics has those that members serve, and no other', async () 
     ...(await served('lock')),
     ...(await servedByHealth()),
     ...(await servedByTable()),
+    ...(await servedForFunctions()),
   ]);
-  // These exist only with an engine, with TLS, with a plain state, during a wait for the pool, or during a change of the members.
-  const conditional = /^quorate_(?:engine|certificate|function|journal_waits|pending_change)_/u;
+  // These exist only with an engine, with TLS, during a wait for the pool, or during a change of the members.
+  const conditional = /^quorate_(?:engine|certificate|journal_waits|pending_change)_/u;
   expect([...documented].filter((name) => !conditional.test(name)).toSorted()).toEqual([...names].toSorted());
 });
