@@ -40,7 +40,7 @@ export { readOnlyIdentity, takeInventory } from './incarnations/inventory.ts';
 export { decodeHead } from './checkpoints/checkpoint-head.ts';
 export { TimeMarks } from './time/time-marks.ts';
 export { InheritedSilences, minSharedSilenceMs } from './membership/inherited-silences.ts';
-export { chargeKey } from './user-code/call-times.ts';
+export { callTypesKey, chargeKey } from './user-code/call-times.ts';
 export type { CallKind, CallTimes, ChargingHost, RecordCall } from './user-code/call-times.ts';
 export { TimeBudget } from './user-code/time-budget.ts';
 export type { Claim } from './user-code/time-budget.ts';

@@ -1,5 +1,5 @@
 import type { Transport } from '@quorate/interface';
-import { chargeKey, type ChargingHost } from '@quorate/replica/internal';
+import { callTypesKey, chargeKey, type ChargingHost } from '@quorate/replica/internal';
 import type { SimProcess } from './process.ts';
 import type { Scheduler } from './scheduler.ts';
 
@@ -12,9 +12,33 @@ export function chargeCalls(process: SimProcess, costOf: (name: string) => numbe
   Object.assign(process.host, { [chargeKey]: charge });
 }
 
-export function lookUpCost(costs: CallCosts, name: string): number {
-  if (typeof costs === 'number') return costs;
-  return Object.hasOwn(costs, name) ? (costs[name] as number) : 0;
+/** The costs that a test has given, for all its machines. */
+export class GivenCosts {
+  readonly #costs: CallCosts;
+  /** Calls without a type go by their kind. */
+  readonly #names = new Set(['command', 'selector', 'listener']);
+
+  constructor(costs: CallCosts) {
+    this.#costs = costs;
+  }
+
+  charge(process: SimProcess): void {
+    const costs = this.#costs;
+    chargeCalls(process, (name) =>
+      typeof costs === 'number' ? costs : Object.hasOwn(costs, name) ? (costs[name] as number) : 0,
+    );
+    const declare: ChargingHost[typeof callTypesKey] = (types) => {
+      for (const type of types) this.#names.add(type);
+    };
+    Object.assign(process.host, { [callTypesKey]: declare });
+  }
+
+  /** Names a type that no state has had. A deploy may add types, so that is known only at the end of a test. */
+  problem(): string | undefined {
+    const unknown = Object.keys(this.#costs).find((name) => !this.#names.has(name));
+    if (unknown === undefined) return undefined;
+    return `callMs names ${JSON.stringify(unknown)}, but no state that has run has that type (allowed: ${[...this.#names].join(', ')}).`;
+  }
 }
 
 /** Makes frames leave after the calls that precede them. Otherwise they leave at the start of their turn, however long that is. */

@@ -1,5 +1,5 @@
 import type { Crc32, Disk, Host, Transport } from '@quorate/interface';
-import { type CallCosts, chargeCalls, lookUpCost, sendAfterCalls } from './call-costs.ts';
+import { type CallCosts, GivenCosts, sendAfterCalls } from './call-costs.ts';
 import { routedDisk } from './cluster/routed-disk.ts';
 import { healthyDisk } from './disk/disk-faults.ts';
 import { SimMedium } from './disk/sim-medium.ts';
@@ -59,6 +59,7 @@ export interface BootWithVolume extends SimBoot {
 /** Machines whose disks the caller owns, so that it can damage and exchange them. */
 export interface MachinesWithVolumes extends SimMachines {
   readonly counters: NetworkCounters;
+  callMsProblem(): string | undefined;
   newMedium(sparesTail: (path: string) => boolean): SimMedium;
   bootWith(medium: SimMedium, machine: number, crashed: (error: unknown) => void, beforeChange: () => void): BootWithVolume;
 }
@@ -84,6 +85,7 @@ export function createMachinesWithVolumes(
     },
   });
   const { time, chance, network } = world;
+  const costs = callMs === undefined ? undefined : new GivenCosts(callMs);
   const media = new Map<number, SimMedium>();
   const newMedium = (member: number, sparesTail: (path: string) => boolean): SimMedium =>
     new SimMedium({
@@ -105,7 +107,7 @@ export function createMachinesWithVolumes(
       medium[how]();
       network.processEnded(machine, how === 'powerLoss');
     };
-    if (callMs !== undefined) chargeCalls(process, (name) => lookUpCost(callMs, name));
+    costs?.charge(process);
     return {
       host: process.host,
       disk: routedDisk(medium.disk(process), process, { beforeChange }),
@@ -121,6 +123,7 @@ export function createMachinesWithVolumes(
   return {
     time,
     counters: network.counters,
+    callMsProblem: () => costs?.problem(),
     newMedium: (sparesTail) => newMedium(++volumes, sparesTail),
     bootWith,
     boot(machine, crashed) {

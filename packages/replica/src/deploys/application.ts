@@ -10,6 +10,8 @@ export interface Application {
   readonly name: string;
   /** Undefined if the commands have no types that the state declares. */
   readonly commandTypes: readonly string[] | undefined;
+  /** The declared types of commands and queries. */
+  readonly callTypes: readonly string[];
   /** True while the operator may want to replay the log in another way, so that no early snapshot may replace the log. */
   needsLog(): boolean;
   /** Upgrades a copy of the current state in a few steps, and returns why that has failed. */

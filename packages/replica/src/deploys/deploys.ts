@@ -29,7 +29,7 @@ export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
   application?.attach({
     now: () => member.now(),
     warn,
-    recordCall: member.userTime.calls.recorder(application.name, member.options.limits.sliceMs, warn),
+    recordCall: member.userTime.calls.recorder(application.name, application.callTypes, member.options.limits.sliceMs, warn),
     versionError: (text) => new MemberStop(failure('E_VERSION', text, 70)),
     memberLacking: (type) => features.memberLacking(type),
     // Commands with ids came with Preview 5.

@@ -19,8 +19,11 @@ export type RecordCall = (kind: CallKind, type: string, startMs: number) => void
 
 /** The key of a function of a simulated host, which lets virtual time pass for a call. */
 export const chargeKey: unique symbol = Symbol.for('quorate.chargeCall');
+/** The key of a function that tells such a host which types of calls exist. */
+export const callTypesKey: unique symbol = Symbol.for('quorate.callTypes');
 export type ChargingHost = Pick<Host, 'monotonicMs'> & {
   readonly [chargeKey]?: ((kind: CallKind, type: string) => void) | undefined;
+  readonly [callTypesKey]?: ((types: readonly string[]) => void) | undefined;
 };
 
 interface Tracked extends CallTotals {
@@ -43,8 +46,9 @@ export class CallTimes {
   }
 
   /** Returns the function that records the calls of a state. Its types must come from the state's definition, so that they are few. */
-  recorder(state: string, sliceMs: number, warn: (text: string) => void): RecordCall {
+  recorder(state: string, types: readonly string[], sliceMs: number, warn: (text: string) => void): RecordCall {
     const { host } = this;
+    host[callTypesKey]?.(types);
     const kinds = this.states.get(state) ?? {
       mutation: new Map(),
       command: new Map(),

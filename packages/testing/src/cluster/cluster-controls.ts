@@ -1,6 +1,6 @@
 import { checkCallback, checkMilliseconds, ConsensusError } from '@quorate/interface';
 import type { SimMachines } from '@quorate/simulator';
-import type { TimeDriver } from '@quorate/simulator/internal';
+import type { MachinesWithVolumes, TimeDriver } from '@quorate/simulator/internal';
 import type { RealEngines } from '../engines/real-engines.ts';
 import type { TestCluster } from './cluster-types.ts';
 import { usage } from './options.ts';
@@ -103,8 +103,11 @@ export class ClusterControls<Of extends Machine> {
   }
 
   async close(): Promise<void> {
+    const wasOpen = !this.#isClosed;
     await this.#stop();
     for (const failure of this.failures.splice(0)) throw failure;
+    const problem = (this.#machines as MachinesWithVolumes).callMsProblem();
+    if (wasOpen && problem !== undefined) throw usage(problem);
   }
 
   async #stop(): Promise<void> {

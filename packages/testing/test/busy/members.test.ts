@@ -241,3 +241,9 @@ test('metrics have the time of each type, and a warning names a slow type once a
 test.each([-1, Number.NaN, '40', { book: -1 }, [40]])('callMs refuses %j', async (callMs) => {
   await expect(testCluster({ state: shop().state, callMs: callMs as never })).rejects.toMatchObject({ code: 'E_USAGE' });
 });
+
+test('a misspelt type in callMs fails the test', async () => {
+  const cluster = await testCluster({ state: shop().state, callMs: { book: 1, scan: 1, selector: 1, boko: 40 } });
+  await expect(cluster.close()).rejects.toThrow(/^E_USAGE: callMs names "boko", .*allowed: .*book/u);
+  await cluster.close();
+});

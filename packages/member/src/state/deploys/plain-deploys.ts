@@ -24,7 +24,10 @@ export interface PlainDeploys {
 
 /** Creates the parts of a plain state machine that protect it from changes of the application, and of Quorate. */
 export function plainDeploys<State extends object>(
-  definition: Pick<StateDefinition<State, never, unknown, never>, 'name' | 'apply' | 'upgrade' | 'undefinedInOldEntries'>,
+  definition: Pick<
+    StateDefinition<State, never, unknown, never>,
+    'name' | 'apply' | 'queries' | 'upgrade' | 'undefinedInOldEntries'
+  >,
   current: () => Omit<Upgrade<State>, 'definition' | 'to'>,
   patches: Application['patches'],
 ): PlainDeploys {
@@ -35,6 +38,7 @@ export function plainDeploys<State extends object>(
     name: definition.name,
     patches,
     commandTypes: checks.types && [...checks.types],
+    callTypes: [...(checks.types ?? []), ...Object.keys(definition.queries ?? {})],
     needsLog: () => rules.isInDoubt,
     // A generator looks at the state only at its first step.
     *tryUpgrade(to) {
