@@ -57,3 +57,11 @@ test('a replica that has stopped no longer keeps its node withdrawn', () => {
   cluster.world.until(() => node.replica.status().state === 'stopped', 'the stop');
   expect(reports).toEqual([true, false]);
 });
+
+test('frequent turns do not put off the check of a write that hangs', () => {
+  const checks: number[] = [];
+  const diskHealth = { checkMs: 100, journalWaited: (count: number) => checks.push(count) };
+  const watch = new JournalWatch({ member: { diskHealth, options: optionsWith({}) }, ...idle, writer: { isWriting: true } });
+  for (let now = 0; now <= 300; now += 10) watch.checkWrites(now);
+  expect(checks).toEqual([1, 2, 3]);
+});
