@@ -141,6 +141,8 @@ test('the heap agrees with sorting, whatever is added and removed', () => {
 test('the probe of the thread pool waits behind earlier jobs', async () => {
   let finished = 0;
   for (let i = 0; i < 32; i++) pbkdf2('password', 'salt', 2000, 32, 'sha256', () => finished++);
-  await new Promise<void>((resolve) => void (nodeHost() as PoolProbe)[poolProbeKey]?.(resolve));
+  await new Promise<void>((resolve) => {
+    (nodeHost() as PoolProbe)[poolProbeKey]?.(resolve);
+  });
   expect(finished).toBeGreaterThan(0);
 });
