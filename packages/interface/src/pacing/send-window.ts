@@ -4,6 +4,8 @@ import { elapsedMs, minFragmentBytes, type Stamp } from './format.ts';
 const queueMs = 150;
 const minBytes = 4 * minFragmentBytes;
 const initialBytes = 262_144;
+/** After a pause, a link keeps as much of its window as this rate needs in a round trip: about 100 Mbit/s. */
+const keptBytesPerMs = 12_500;
 const maxBytes = 64 * 1_048_576;
 const maxFragmentBytes = 32_768;
 /** Fragments that arrive within this time of the first form a burst. */
@@ -22,9 +24,9 @@ export class SendWindow {
   private burstBeganMs = 0;
   private burstBytes = 0;
 
-  /** Forgets a high rate, which the link need not have after a pause. */
+  /** Forgets a high rate, which the link need not have after a pause. A long link keeps more, because each doubling costs a round trip. */
   restart(): void {
-    this.resize(Math.min(this.bytes, initialBytes));
+    this.resize(Math.min(this.bytes, Math.max(initialBytes, keptBytesPerMs * this.roundTripMs)));
   }
 
   /** Takes a receipt. `isFull` says whether frames are waiting for the window. */

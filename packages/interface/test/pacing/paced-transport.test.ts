@@ -164,6 +164,16 @@ describe('the window', () => {
     expect(near.transport.queuedBytes(1)).toBe(megabyte - 262_144);
   });
 
+  test('keeps what 100 Mbit/s need after a pause of a long link', () => {
+    const { path, near, run } = pacedPair();
+    Object.assign(path, { bytesPerMs: 125_000, delayMs: 100 });
+    near.send('log', bytes(32 * megabyte));
+    run();
+    run(1500);
+    near.send('log', bytes(8 * megabyte));
+    expect((8 * megabyte - near.transport.queuedBytes(1)) / (200 * 12_500)).toBeCloseTo(1, 1);
+  });
+
   test.each([1000, megabyte])(
     'may be too large for a link that narrows, on which both ends see frames of %i bytes progress',
     (length) => {
