@@ -41,6 +41,8 @@ function headOf(message: RuntimeMessage): RuntimeHead {
     case 'client-logged-in':
     case 'session-opened':
       return { ...message, code: numberOf(message.code) };
+    case 'snapshot-read':
+      return { ...message, aheadBytes: message.aheadBytes };
     case 'client-commands':
       // The writer leaves out a number that is undefined, so the message needs no copy.
       return message as ClientCommandsHead;
@@ -88,6 +90,10 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
     case 'client-logged-in':
     case 'session-opened':
       return head.code > consensusErrorCodes.length ? undefined : { ...head, code: nameOf(head.code) };
+    case 'snapshot-read': {
+      const { aheadBytes, ...read } = head;
+      return aheadBytes === undefined ? read : { ...read, aheadBytes };
+    }
     case 'client-commands': {
       const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs } = head;
       const message = { kind, session, first, lowestUnanswered, deadlineMs, lengths };

@@ -205,6 +205,11 @@ export interface SnapshotRead {
   readonly id: string;
   readonly offset: number;
   readonly maxBytes: number;
+  /**
+   * Set if the request continues a download on this link. The receiver then goes on after the chunks that it has sent, with all that begin
+   * within this many bytes of `offset`. Earlier releases ignore it, and send one chunk.
+   */
+  readonly aheadBytes?: number;
 }
 
 /**

@@ -3,6 +3,7 @@ import type { LinkId, MemberId, SnapshotChunk, SnapshotMeta, SnapshotWriter } fr
 import { isCheckpointId } from '@quorate/interface/internal';
 import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
+import { ReadAhead } from './read-ahead.ts';
 import { snapshotResidue } from './snapshot-format.ts';
 import type { Snapshots } from './snapshots.ts';
 
@@ -19,8 +20,10 @@ interface Pull {
   /** The number of bytes written to the store. `received` also counts those that are not written yet. */
   offset: number;
   received: number;
-  /** A chunk that arrived while the one before it was being written. */
-  waiting: Uint8Array | undefined;
+  /** The chunks that arrived while an earlier one was being written. */
+  readonly waiting: Uint8Array[];
+  /** The link that was asked last, which may send further chunks unasked. */
+  stream: { readonly link: LinkId; readonly ahead: ReadAhead } | undefined;
   /** The preferred source, which is the peer that the core named. */
   peer: MemberId;
   /** The members that do not have the snapshot, or did not reply in time. */
@@ -35,8 +38,8 @@ interface Pull {
 
 /**
  * Downloads a snapshot chunk by chunk, from the peer that the core named or from any other member that has it. A download resumes
- * after a lost link or a restart. Only one request is outstanding at a time, because a chunk is large enough to keep a link busy.
- * The next chunk is requested while the previous one is written, so at most two are in memory.
+ * after a lost link or a restart. Each chunk is followed by a request for the next, so at most two are in memory. On a long link
+ * that request also lets the source send ahead, up to `limits.snapshotReads` chunks.
  */
 export class SnapshotPull<M> {
   private readonly member: Member<M>;
@@ -81,7 +84,8 @@ export class SnapshotPull<M> {
       writer: undefined,
       offset: 0,
       received: 0,
-      waiting: undefined,
+      waiting: [],
+      stream: undefined,
       peer,
       without: new Set(),
       link: 0,
@@ -128,11 +132,8 @@ export class SnapshotPull<M> {
   }
 
   private proceed(pull: Pull): void {
-    const { waiting } = pull;
-    if (waiting !== undefined && !pull.writing) {
-      pull.waiting = undefined;
-      this.write(pull, waiting);
-    }
+    const next = pull.writing ? undefined : pull.waiting.shift();
+    if (next !== undefined) this.write(pull, next);
     if (this.pull !== pull) return;
     if (pull.offset < pull.meta.bytes) this.ask(pull);
     else if (!pull.writing) this.finish(pull);
@@ -140,7 +141,9 @@ export class SnapshotPull<M> {
 
   private ask(pull: Pull): void {
     const { member, links } = this;
-    if (pull.writer === undefined || pull.waiting !== undefined || pull.received >= pull.meta.bytes || pull.link !== 0) return;
+    if (pull.writer === undefined || pull.received >= pull.meta.bytes || pull.link !== 0) return;
+    const roomBytes = (pull.stream?.ahead.bytes ?? 0) - sizeOf(pull.waiting);
+    if (pull.waiting.length > 0 && roomBytes <= 0) return;
     // If no other source is left, try again those that were silent or lacked the snapshot.
     if (this.source(pull) === undefined) pull.without.clear();
     const peer = this.source(pull);
@@ -150,8 +153,16 @@ export class SnapshotPull<M> {
     if (link === undefined) return;
     pull.link = link;
     pull.askedAtMs = member.now();
-    const maxBytes = this.nextChunkBytes();
-    links.sendRuntime(link, 'bulk', { kind: 'snapshot-read', id: pull.meta.id, offset: pull.received, maxBytes }, []);
+    if (pull.stream?.link !== link) pull.stream = { link, ahead: new ReadAhead(this.maxAheadBytes, pull.askedAtMs) };
+    const request = { kind: 'snapshot-read', id: pull.meta.id, offset: pull.received, maxBytes: this.nextChunkBytes() } as const;
+    links.sendRuntime(link, 'bulk', pull.stream.ahead.bytes > 0 ? { ...request, aheadBytes: roomBytes } : request, []);
+  }
+
+  /** A chunk that overtakes another is dropped, so only an ordered transport reads ahead. The downloads of a node share their links. */
+  private get maxAheadBytes(): number {
+    const { options, share } = this.member;
+    const bytes = options.limits.snapshotReads * options.limits.snapshotChunkBytes;
+    return options.transport.delivery === 'fifo' ? Math.ceil(share === undefined ? bytes : bytes / 2) : 0;
   }
 
   private nextChunkBytes(): number {
@@ -174,9 +185,12 @@ export class SnapshotPull<M> {
   /** Handles a received chunk. Returns false if it is malformed. */
   chunk(link: LinkId, peer: MemberId, message: SnapshotChunk, bytes: Uint8Array): boolean {
     const { pull, member } = this;
-    if (pull === undefined || pull.meta.id !== message.id || pull.link !== link || pull.received !== message.offset) return true;
+    if (pull === undefined || pull.meta.id !== message.id || pull.received !== message.offset) return true;
+    const isSentAhead = pull.stream?.link === link && sizeOf(pull.waiting) < this.maxAheadBytes;
+    if (pull.link !== link && !isSentAhead) return true;
     pull.link = 0;
     if (message.total === 0) {
+      pull.stream = undefined;
       pull.without.add(peer);
       if (this.source(pull) !== undefined) this.ask(pull);
       // If a write is in flight, its completion asks all members once more, so do not give up yet.
@@ -189,7 +203,8 @@ export class SnapshotPull<M> {
     if (!fits || !inside || member.options.host.crc32(bytes, 0) !== message.checksum) return false;
     if (this.arrivingMs < slowChunkMs / 3) this.chunkBytes *= 2;
     pull.received += bytes.length;
-    pull.waiting = bytes;
+    pull.waiting.push(bytes);
+    pull.stream?.ahead.arrived(bytes.length, member.now());
     this.proceed(pull);
     return true;
   }
@@ -275,6 +290,7 @@ export class SnapshotPull<M> {
     if (pull === undefined || pull.link === 0 || now < this.controlDeadlineMs) return;
     const silent = this.links.peerOf(pull.link);
     pull.link = 0;
+    pull.stream = undefined;
     if (silent !== undefined) pull.without.add(silent);
     member.share?.pool.receiving.release(member);
     this.ask(pull);
@@ -289,4 +305,8 @@ export class SnapshotPull<M> {
     if (pull === undefined || pull.link === 0) return this.slotKeptUntilMs;
     return pull.askedAtMs + this.member.options.limits.snapshotPatienceMs;
   }
+}
+
+function sizeOf(chunks: readonly Uint8Array[]): number {
+  return chunks.reduce((sum, { length }) => sum + length, 0);
 }

@@ -10,14 +10,25 @@ import type { Snapshots } from './snapshots.ts';
 
 const lostFile = new Set(['E_SNAP_DAMAGED', 'E_SNAP_MISSING', 'E_DISK_MISSING', 'E_DISK_IO']);
 
+/** The download on one link. It is kept after its last chunk, so that the requests for chunks in flight are not answered again. */
+interface Stream {
+  /** The latest request. */
+  request: SnapshotRead;
+  /** The offset of the first byte that has not been sent. */
+  next: number;
+  isReading: boolean;
+  isOver: boolean;
+}
+
 /** Serves chunks of stored snapshots to other members, at most `limits.snapshotReads` at a time. */
 export class SnapshotServe<M> {
   private readonly member: Member<M>;
   private readonly links: PeerLinks;
   private readonly snapshots: Readonly<Snapshots<M>>;
   private readonly throttle: Uses<LearnerThrottle<M>, 'admit'>;
-  /** The latest throttled request on each link. A new request replaces the earlier one, which the peer has given up on. */
-  private readonly waiting = new Map<LinkId, SnapshotRead>();
+  /** A request that continues no stream replaces the one of its link, which the peer has given up on. */
+  private readonly streams = new Map<LinkId, Stream>();
+  private readonly throttled = new Set<LinkId>();
   private reading = 0;
 
   constructor(
@@ -33,19 +44,38 @@ export class SnapshotServe<M> {
   }
 
   read(link: LinkId, request: SnapshotRead): void {
-    const isInLine = this.waiting.has(link);
-    this.waiting.set(link, request);
-    if (isInLine) return;
-    this.throttle.admit(this.links.peerOf(link), this.member.options.limits.snapshotChunkBytes, (granted, spent) => {
-      const newest = this.waiting.get(link) ?? request;
-      this.waiting.delete(link);
+    const { streams } = this;
+    for (const old of streams.keys()) if (this.links.peerOf(old) === undefined) streams.delete(old);
+    const stream = streams.get(link);
+    const continues = request.aheadBytes !== undefined && stream?.request.id === request.id && stream.next >= request.offset;
+    if (continues) stream.request = request;
+    else streams.set(link, { request, next: request.offset, isReading: false, isOver: false });
+    this.proceed(link);
+  }
+
+  private proceed(link: LinkId): void {
+    const { limits, transport } = this.member.options;
+    const due = (): Stream | undefined => {
+      const stream = this.streams.get(link);
+      if (stream === undefined || stream.isReading || stream.isOver) return undefined;
+      const { offset, aheadBytes = 1 } = stream.request;
+      const maxBytes = Math.min(limits.snapshotReads * limits.snapshotChunkBytes, saturatedAt(transport, link) ?? Infinity);
+      return stream.next < offset + Math.max(1, Math.min(aheadBytes, maxBytes)) ? stream : undefined;
+    };
+    if (this.throttled.has(link) || due() === undefined) return;
+    this.throttled.add(link);
+    this.throttle.admit(this.links.peerOf(link), limits.snapshotChunkBytes, (granted, spent) => {
+      this.throttled.delete(link);
+      const stream = due();
+      if (stream === undefined) return;
       // The downloads of many groups may share a narrow link, and each must ask again before its snapshot counts as unused.
-      const inTwoSeconds = 2 * (saturatedAt(this.member.options.transport, link) ?? Infinity);
-      this.answer(link, { ...newest, maxBytes: Math.max(1, Math.min(newest.maxBytes, granted, inTwoSeconds)) }, spent);
+      const inTwoSeconds = 2 * (saturatedAt(transport, link) ?? Infinity);
+      const maxBytes = Math.max(1, Math.min(stream.request.maxBytes, granted, inTwoSeconds));
+      this.answer(link, stream, { kind: 'snapshot-read', id: stream.request.id, offset: stream.next, maxBytes }, spent);
     });
   }
 
-  private answer(link: LinkId, request: SnapshotRead, spent: (bytes: number) => void): void {
+  private answer(link: LinkId, stream: Stream, request: SnapshotRead, spent: (bytes: number) => void): void {
     const { member, snapshots } = this;
     const { limits, storage, host } = member.options;
     const send = (chunk: Uint8Array, total: number, checksum = host.crc32(chunk, 0)): void => {
@@ -53,22 +83,28 @@ export class SnapshotServe<M> {
       snapshots.checkpoints?.peerCatchesUp(true);
       const { id, offset } = request;
       this.links.sendRuntime(link, 'bulk', { kind: 'snapshot-chunk', id, offset, total, checksum }, [chunk]);
+      stream.next += chunk.length;
+      stream.isReading = false;
+      stream.isOver = stream.next >= total || chunk.length === 0;
+      this.proceed(link);
     };
     const peer = this.links.peerOf(link);
     if (snapshots.checkpoints !== undefined && peer !== undefined && isCheckpointId(request.id, member.options.self)) {
       // Exports are read after a turn has flushed its links, so the next turn sends the chunk.
       const done = (chunk?: Uint8Array, total = 0): void =>
-        member.post(() => (chunk === undefined ? this.deny(link, request) : send(chunk, total)));
+        member.post(() => (chunk === undefined ? this.deny(link, stream) : send(chunk, total)));
+      stream.isReading = true;
       snapshots.checkpoints.exports.read(peer, { ...request, done });
       return;
     }
     const meta = snapshots.known.get(request.id);
     if (meta === undefined) {
-      this.deny(link, request);
+      this.deny(link, stream);
       return;
     }
     if (this.reading >= limits.snapshotReads) return; // Drop the request. The peer will time out, and retry here or at another member.
     this.reading += 1;
+    stream.isReading = true;
     snapshots.served(meta.id);
     storage.snapshots.read(meta.id, request.offset, request.maxBytes, (chunk, known) =>
       member.post(() => {
@@ -77,7 +113,7 @@ export class SnapshotServe<M> {
           member.log('error', `${chunk.code}: ${chunk.text}`);
           // The peer would be offered the same snapshot again and again, so it is replaced even if the scrub is off.
           if (meta.id === snapshots.current?.id && lostFile.has(chunk.code)) storage.journal.onDamage?.(chunk);
-          this.deny(link, request);
+          this.deny(link, stream);
           return;
         }
         send(chunk, meta.bytes, known);
@@ -85,7 +121,9 @@ export class SnapshotServe<M> {
     );
   }
 
-  private deny(link: LinkId, { id, offset }: SnapshotRead): void {
+  private deny(link: LinkId, stream: Stream): void {
+    const [{ id }, offset] = [stream.request, stream.next];
+    stream.isOver = true;
     this.links.sendRuntime(link, 'bulk', { kind: 'snapshot-chunk', id, offset, total: 0, checksum: 0 }, []);
   }
 }

@@ -14,6 +14,7 @@ class Scenario {
   there: number[] = [];
   readonly asked: number[] = [];
   readonly sizes: number[] = [];
+  readonly ahead: (number | undefined)[] = [];
   readonly written: number[] = [];
   /** If set, writes are queued here instead of completing. */
   writes: (() => void)[] | undefined;
@@ -28,7 +29,7 @@ class Scenario {
     };
     const writer = { offset: 0, write, finish: () => this.finished++, abort: () => {} };
     const storage = { snapshots: { writer: (_meta: object, _resume: boolean, done: (given: object) => void) => done(writer) } };
-    const limits = { snapshotChunkBytes, snapshotPatienceMs: patienceMs };
+    const limits = { snapshotChunkBytes, snapshotReads: 4, snapshotPatienceMs: patienceMs };
     const member = {
       now: () => this.nowMs,
       post: (task: () => void) => task(),
@@ -36,7 +37,7 @@ class Scenario {
       log: () => {},
       emit: () => {},
       counters: {},
-      options: { storage, limits, host: { crc32 } },
+      options: { storage, limits, host: { crc32 }, transport: { delivery: 'fifo' } },
     };
     const links = {
       linkOf: (peer: number) => (this.there.includes(peer) ? 10 + peer : undefined),
@@ -46,6 +47,7 @@ class Scenario {
         if (message.kind !== 'snapshot-read') return;
         this.asked.push(link - 10);
         this.sizes.push(message.maxBytes);
+        this.ahead.push(message.aheadBytes);
       },
     };
     const snapshots = { received() {} };
@@ -58,8 +60,8 @@ class Scenario {
   }
 
   /** Sends two bytes of the snapshot from a peer. */
-  chunk(peer: number, offset: number, bytes: Uint8Array): boolean {
-    const message = { kind: 'snapshot-chunk', id: meta.id, offset, total: meta.bytes, checksum: crc32(bytes, 0) } as const;
+  chunk(peer: number, offset: number, bytes: Uint8Array, total = meta.bytes): boolean {
+    const message = { kind: 'snapshot-chunk', id: meta.id, offset, total, checksum: crc32(bytes, 0) } as const;
     return this.pull.chunk(10 + peer, peer, message, bytes);
   }
 
@@ -117,6 +119,36 @@ describe('the pull of a snapshot', () => {
     expect([scenario.written, scenario.asked.length, scenario.finished]).toEqual([[1, 2, 3, 4], 3, 0]);
     writes.shift()?.();
     expect([scenario.pull.doneBytes, scenario.asked.length, scenario.finished]).toEqual([4, 3, 1]);
+  });
+
+  test.each([
+    ['a short link', 5, [undefined, undefined, undefined, undefined]],
+    ['a long link', 50, [undefined, 8, 8, 8]],
+    ['a narrow link', 2000, [undefined, 1, 1, 1]],
+  ])('lets a source on %s send ahead what arrives in a second', (_, gapMs, ahead) => {
+    const scenario = new Scenario();
+    scenario.there = [2];
+    scenario.pull.receive(2, { ...meta, bytes: 100 });
+    for (const offset of [0, 2, 4]) {
+      scenario.nowMs += gapMs;
+      scenario.chunk(2, offset, Uint8Array.of(1, 2), 100);
+    }
+    expect(scenario.ahead).toEqual(ahead);
+  });
+
+  test('keeps only a window of chunks for a slow disk, however many are sent', () => {
+    const scenario = new Scenario();
+    const writes: (() => void)[] = [];
+    scenario.writes = writes;
+    scenario.there = [2];
+    scenario.pull.receive(2, { ...meta, bytes: 100 });
+    for (let offset = 0; offset < 100; offset += 2) {
+      scenario.nowMs += 50;
+      scenario.chunk(2, offset, Uint8Array.of(1, 2), 100);
+    }
+    expect(scenario.ahead).toEqual([undefined, 8, 6, 4, 2]);
+    while (writes.length > 0) writes.shift()?.();
+    expect(scenario.pull.doneBytes).toBe(10);
   });
 
   test('writes each part once, in its place: one that comes again, or too early, is ignored', () => {
