@@ -156,6 +156,7 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
     rosterChanged: () => later().membership.rosterChanged(),
     linkedPeers,
     transferLeadership: (now) => later().membership.leadership.transfers.start(0, now) === undefined,
+    handOver: (onBegun) => later().membership.leadership.handOver(onBegun),
   });
   const waiters = new Waiters(options.limits.inFlightCommands, member.deliver, member.share && smallWaiters);
   const applied = options.compareStatesEvery > 0 ? (ordinal: number) => later().comparison.applied(ordinal) : undefined;

@@ -69,6 +69,8 @@ export class SharedState<M> {
   readonly schedule: MemberWiring['schedule'];
   readonly post: MemberWiring['post'];
   state: ReplicaState = 'created';
+  /** True while this member would take forwarded commands as the leader. That lasts into a stop, until a successor is chosen. */
+  servesFollowers = false;
   identity: Identity | undefined;
   /** The agreed id of the cluster's history. It is set before `identity` shows that it is durable. */
   history: string | undefined;
@@ -99,8 +101,14 @@ export class SharedState<M> {
     this.callbacks = new Callbacks(this.userTime.budget, wiring.schedule);
   }
 
+  keepServing(isServing: boolean): void {
+    invariant(this.state === 'stopping', 'only a stop decides whether followers are still served');
+    this.servesFollowers = isServing;
+  }
+
   become(state: ReplicaState): void {
     invariant(nextStates[this.state].includes(state), 'the lifecycle of a member only moves forward');
+    this.servesFollowers = state === 'running';
     this.state = state;
   }
 

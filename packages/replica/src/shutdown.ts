@@ -1,14 +1,12 @@
-import type { Failure, MemberId } from '@quorate/interface';
+import type { Failure } from '@quorate/interface';
 import { hasFixedLeader, scaledWaitMs } from '@quorate/interface/internal';
 import type { AppliedState } from './apply/applied-state.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
-import type { Forwarding } from './commands/forwarding.ts';
 import type { Uses } from './components.ts';
 import type { DeploySnapshots } from './deploys/deploy-snapshots.ts';
 import type { JournalWriter } from './journal-writer.ts';
+import { LastTransfer, type LastTransferParts } from './leadership/last-transfer.ts';
 import type { Links } from './peers/links.ts';
-import type { Member } from './member.ts';
-import type { Membership } from './membership/membership.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { StopOptions } from './replica.ts';
@@ -18,15 +16,12 @@ import type { Startup } from './startup.ts';
 import type { TimeRecorder } from './time/time-recorder.ts';
 
 /** The components of the member that `Shutdown` uses. */
-export interface ShutdownParts<M> {
-  readonly member: Member<M>;
+export interface ShutdownParts<M> extends LastTransferParts<M> {
   readonly writer: Uses<JournalWriter<M>, 'finish'>;
   readonly links: Uses<Links<M>, 'linkOf' | 'flush'>;
   readonly apply: AppliedState;
-  readonly forwarding: Uses<Forwarding<M>, 'refuseAllFurther'>;
   readonly proposals: Uses<Proposals<M>, 'waiters' | 'refusals'>;
   readonly reads: Uses<Reads<M>, 'pending'>;
-  readonly membership: Uses<Membership<M>, 'leadership'>;
   readonly snapshots: Uses<Snapshots<M>, 'abandon'>;
   readonly pull: Uses<SnapshotPull<M>, 'cancel'>;
   readonly clientServer: Uses<NativeClientServer<M>, 'flush'> | undefined;
@@ -36,11 +31,6 @@ export interface ShutdownParts<M> {
   readonly stopComponents: () => void;
 }
 
-/**
- * How long to wait for the new leader after a leadership transfer. Its election takes a round trip and two syncs, and a failed
- * one must not delay the shutdown.
- */
-const newLeaderTimeoutMs = 100;
 const recordTimeoutMs = 500;
 
 /**
@@ -53,11 +43,7 @@ export class Shutdown<M> {
   private deadlineMs = Number.POSITIVE_INFINITY;
   /** Requests that cannot finish, as without a quorum, must leave time for the snapshot. */
   private snapshotDueMs = Number.POSITIVE_INFINITY;
-  /** The member that leadership is being transferred to, if any. */
-  private transferTarget: MemberId | undefined;
-  /** The time until which to wait for the new leader. Undefined until this member has stepped down. */
-  private newLeaderDueMs: number | undefined;
-  private awaitsNewLeader = false;
+  private transfer: LastTransfer<M> | undefined;
   /** The time until which to wait for the entry that records a quiet period. Undefined if none is expected. */
   private recordDueMs: number | undefined;
   /** Defined if this stop ends with a snapshot. */
@@ -93,45 +79,24 @@ export class Shutdown<M> {
     member.post(() => {
       if (!wasRunning) return;
       proposals.refusals.giveUpWaiting('this member began to shut down');
-      this.parts.forwarding.refuseAllFurther();
       if (options.handOver) this.snapshot = this.parts.deploySnapshots;
       if (options.handOver && this.parts.time.beforeStop())
         this.recordDueMs = member.now() + scaledWaitMs(recordTimeoutMs, member.protocols.core.electionTimeoutMs);
-      if (options.handOver && !hasFixedLeader(member.protocols.core)) this.beginTransfer();
+      if (options.handOver && member.leading && !hasFixedLeader(member.protocols.core))
+        this.transfer = new LastTransfer(this.parts, this.snapshotDueMs);
+      else this.parts.forwarding.refuseAllFurther();
     });
-  }
-
-  private beginTransfer(): void {
-    const { member } = this.parts;
-    this.transferTarget = member.leading ? this.pickTransferTarget() : undefined;
-    if (this.transferTarget !== undefined) member.step({ type: 'transfer', to: this.transferTarget });
-  }
-
-  /** Picks a connected voter to transfer leadership to. The core brings that voter up to date before this member steps down. */
-  private pickTransferTarget(): MemberId | undefined {
-    const { member, links } = this.parts;
-    const voters = member.core?.status().config.voters ?? [];
-    const ranked = this.parts.membership.leadership.transfers.ranked(voters);
-    return ranked.find((voter) => voter !== member.options.self && links.linkOf(voter) !== undefined);
   }
 
   /**
    * Closes the member once the leadership transfer and all requests are done, or the deadline has passed. Called once per turn.
    */
   proceed(now: number): void {
-    const { member, links, proposals, reads, apply } = this.parts;
+    const { member, proposals, reads, apply } = this.parts;
     if (member.state !== 'stopping') return;
     // Commands that a leader has refused are back in the queue. Fail them instead of retrying.
     proposals.refusals.giveUpWaiting('this member began to shut down');
-    // If all members are stopped together, the transfer target may disconnect before it is elected. Pick another one, if there is
-    // any.
-    if (this.transferTarget !== undefined && links.linkOf(this.transferTarget) === undefined) this.beginTransfer();
-    if (this.transferTarget !== undefined && !member.leading)
-      this.newLeaderDueMs ??= now + scaledWaitMs(newLeaderTimeoutMs, member.protocols.core.electionTimeoutMs);
-    // Stay up until the new leader is known. Followers of older releases keep forwarding commands here until then, and can retry
-    // them only if they get a refusal.
-    this.awaitsNewLeader = member.role?.leader === undefined && now < (this.newLeaderDueMs ?? now);
-    const transferDone = this.transferTarget === undefined || !(member.leading || this.awaitsNewLeader);
+    const transferDone = this.transfer?.proceed(now) !== false;
     const finished = proposals.waiters.pending === 0 && reads.pending === 0 && apply.unapplied === 0;
     if (now >= (this.recordDueMs ?? now) || !this.parts.time.isOverdue) this.recordDueMs = undefined;
     const isQuiet = transferDone && finished && this.recordDueMs === undefined;
@@ -146,17 +111,18 @@ export class Shutdown<M> {
 
   get controlDeadlineMs(): number {
     if (this.parts.member.state !== 'stopping') return Number.POSITIVE_INFINITY;
-    const dueMs = Math.min(
+    return Math.min(
       this.snapshot?.stage === 'running' ? this.snapshotDueMs : this.deadlineMs,
       this.deadlineMs,
       this.recordDueMs ?? this.deadlineMs,
+      this.transfer?.dueMs ?? this.deadlineMs,
     );
-    return this.awaitsNewLeader ? Math.min(dueMs, this.newLeaderDueMs ?? dueMs) : dueMs;
   }
 
   private close(): void {
     const { member, writer, apply, snapshots, pull, clientServer, links, startup } = this.parts;
     const { transport, clientTransport } = member.options;
+    this.transfer?.endService();
     this.snapshot?.closing();
     this.parts.stopComponents();
     clientServer?.flush();

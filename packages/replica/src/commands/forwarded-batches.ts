@@ -69,7 +69,7 @@ export class ForwardedBatches<M> {
     if (backlog.exists) this.dropLate();
     if (this.queue.length === 0) return backlog.drained('forwarded');
     // Refusals need no time slice, and must not wait for one.
-    const mayRun = this.member.leading && this.member.state === 'running';
+    const mayRun = this.member.leading && this.member.servesFollowers;
     if (mayRun && !backlog.begin('forwarded')) return undefined;
     const loadUntilMs = this.member.now() + this.member.options.limits.sliceMs;
     let done = 0;
@@ -119,7 +119,7 @@ export class ForwardedBatches<M> {
     const refusal = this.refusal(frame.count === 0 ? frame.raw.length : 0) ?? (isDeposed ? 'E_NOT_READY' : undefined);
     if (refusal === undefined) return true;
     // The sender of an earlier release cannot be told that only the rest is refused.
-    this.isHeld = frame.count > 0 && !isDeposed && member.leading && member.state === 'running';
+    this.isHeld = frame.count > 0 && !isDeposed && member.leading && member.servesFollowers;
     if (!this.isHeld) this.refuse(frame, refusal);
     return false;
   }
@@ -133,7 +133,7 @@ export class ForwardedBatches<M> {
     const { member, apply, writer } = this.proposals.parts;
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
     if (!member.leading || this.holdsCommands()) return 'E_NOT_READY';
-    if (member.state !== 'running') return 'E_TRANSFERRING';
+    if (!member.servesFollowers) return 'E_TRANSFERRING';
     if (writer.isBehind || member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
     const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
     return isFull ? 'E_OVERLOADED' : undefined;

@@ -27,6 +27,8 @@ export interface DiskPeers {
   linkedPeers(): readonly MemberId[];
   /** Returns false if no voter can take over now. */
   transferLeadership(now: number): boolean;
+  /** Looks for a voter that can take over, even if this leader has not settled. */
+  handOver(onBegun: () => void): void;
 }
 
 /**
@@ -52,7 +54,6 @@ export class DiskHealth<M> {
   private readonly overflow = {};
   private journalTarget: Target = this;
   private engineTarget: Target = this;
-  private attempts = 0;
 
   constructor(member: Member<M>, peers: DiskPeers) {
     this.member = member;
@@ -122,14 +123,10 @@ export class DiskHealth<M> {
     if (lateChecks >= this.engineTarget.rank()) this.note(witness, cause);
   }
 
-  /** A leader that applies nothing may never settle, so it cannot poll for the best successor. It tries its connected voters in turn. */
+  /** Transfers leadership although this leader applies nothing. */
   handOverUnsettled(cause: string): void {
-    const { member } = this;
-    const voters = this.peers.linkedPeers().filter((peer) => member.roster.config.voters.includes(peer));
-    const to = voters[this.attempts++ % voters.length];
-    if (to === undefined || !this.mayHandOver) return;
-    member.step({ type: 'transfer', to });
-    member.log('warn', `transferring leadership, because ${cause}. Check the engine's disk.`);
+    if (this.mayHandOver)
+      this.peers.handOver(() => this.member.log('warn', `transferring leadership, because ${cause}. Check the engine's disk.`));
   }
 
   private get mayHandOver(): boolean {

@@ -17,12 +17,14 @@ const maxCalls = 1024;
 export class Leadership<M> {
   readonly transfers: TransferLeader<M>;
   readonly cutLink: CutLink<M>;
+  readonly pollMs: number;
   private readonly parts: MembershipParts<M>;
-  private readonly pollMs: number;
   private readonly refusalRetryMs: number;
   private readonly wake: () => void;
   private readonly preferred: readonly PreferredLeader<M>[];
   private calls: TransferCall[] = [];
+  /** A request of this member to leave its role, which lasts until a transfer has begun. */
+  private handover: { readonly untilMs: number; readonly onBegun: () => void } | undefined;
   private isConfirming = false;
   private lastToken = 0;
 
@@ -53,6 +55,12 @@ export class Leadership<M> {
     return this.wake();
   }
 
+  /** Lets a leader that may never settle transfer its role to any fit voter. It gives up if none is found soon. */
+  handOver(onBegun: () => void): void {
+    this.handover = { untilMs: this.parts.member.now() + this.refusalRetryMs, onBegun };
+    this.wake();
+  }
+
   /** Handles a peer's request for a transfer, or the leader's refusal of one. */
   take(link: LinkId, message: Extract<MembershipMessage, { kind: `transfer-${string}` }>): void {
     const { member, links } = this.parts;
@@ -78,8 +86,19 @@ export class Leadership<M> {
     this.confirm();
     // The best one goes first, so it wins if several are ready: only one transfer can start.
     const needsPoll = this.preferred.map((one) => one.proceed(now)).includes(true);
-    const pollAtMs = needsPoll ? now + this.pollMs : Number.POSITIVE_INFINITY;
+    const pollAtMs = this.tryHandover(now) || needsPoll ? now + this.pollMs : Number.POSITIVE_INFINITY;
     return Math.min(pollAtMs, ...this.calls.map((call) => call.dueMs(now)));
+  }
+
+  /** Returns true if it needs another call after a poll. */
+  private tryHandover(now: number): boolean {
+    const { handover } = this;
+    if (handover === undefined) return false;
+    const isWanted = now < handover.untilMs && this.parts.member.state === 'running';
+    if (isWanted && this.transfers.startUnsettled(0, now) !== undefined) return true;
+    this.handover = undefined;
+    if (isWanted) handover.onBegun();
+    return false;
   }
 
   /** Confirms the leader and the configuration with a quorum, because a member that is cut off may have a stale view of both. */

@@ -3,7 +3,7 @@ import type { Config, MemberId } from '@quorate/interface';
 import { memberName } from '../membership/member-name.ts';
 import type { Refusal } from '../membership/plan-change.ts';
 import type { LeaderMove, LeaderMoved } from '../replica.ts';
-import { targetProblem } from './transfer-leader.ts';
+import { targetProblem } from './successors.ts';
 
 /** The leader refuses a first request while it polls the target, which takes one round trip. So the first retry comes soon. */
 const firstRetryMs = 5;
@@ -66,14 +66,14 @@ export class TransferCall {
     return undefined;
   }
 
-  /** Called when a leader has refused one of the requests. The refusal is final once it has lasted for `refusalRetryMs`. */
+  /** Called when a leader has refused one of the requests. A refusal is final once it has lasted for `refusalRetryMs`, unless the target is catching up. */
   refused(refusal: Refusal, now: number, refusalRetryMs: number): void {
     if (refusal.code === 'E_NOT_LEADER' || refusal.code === 'E_TRANSFERRING') {
       this.refusedSinceMs = undefined;
       return;
     }
     this.obstacle = refusal;
-    this.refusedSinceMs ??= now;
+    if (this.refusedSinceMs === undefined || refusal.code === 'E_NOT_CAUGHT_UP') this.refusedSinceMs = now;
     const hasFailed = refusal.code === 'E_TIMEOUT' && this.open.size > 0;
     if (hasFailed || refusal.code === 'E_VERSION' || now - this.refusedSinceMs >= refusalRetryMs) this.fail(refusal);
   }

@@ -17,8 +17,8 @@ export class ProgressPoll<M> {
   readonly everyMs: number;
   private readonly parts: MembershipParts<M>;
   private round = 0;
-  /** The latest rounds, with this member's applied index when each began. */
-  private rounds: { readonly round: number; readonly applied: Index; readonly atMs: number }[] = [];
+  /** The latest rounds, with this member's applied and last index when each began. */
+  private rounds: { readonly round: number; readonly applied: Index; readonly last: Index; readonly atMs: number }[] = [];
   private readonly answers = new Map<MemberId, Progress>();
 
   constructor(parts: MembershipParts<M>) {
@@ -39,14 +39,19 @@ export class ProgressPoll<M> {
 
   /** Starts a polling round if one is due. */
   ask(now: number, suspect?: ProgressRequest['suspect']): void {
-    const { apply } = this.parts;
-    if (now < (this.rounds.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY) + this.everyMs) return;
+    if (now >= (this.rounds.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY) + this.everyMs) this.askNow(now, suspect);
+  }
+
+  /** Starts a polling round, and returns its number. */
+  askNow(now: number, suspect?: ProgressRequest['suspect']): number {
+    const { apply, member } = this.parts;
     const round = this.send(suspect);
     this.rounds = [
       ...this.rounds.filter(({ atMs }) => now - atMs < keptRounds * this.everyMs),
-      { round, applied: apply.applied, atMs: now },
+      { round, applied: apply.applied, last: member.core?.status().last ?? 0, atMs: now },
     ];
     for (const id of this.answers.keys()) if (!this.isAlive(id)) this.answers.delete(id);
+    return round;
   }
 
   /** Asks all connected members now, and returns the round that their replies will name. */
@@ -101,10 +106,14 @@ export class ProgressPoll<M> {
     return this.isAlive(id) && this.answers.get(id)?.hasSlowDisk === true;
   }
 
-  /** True if polling is in progress, and the member has not shown that it has caught up and that its disk keeps up. */
-  isKnownBehind(id: MemberId, now: number): boolean {
-    const lastMs = this.rounds.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY;
-    return now - lastMs < keptRounds * this.everyMs && (!this.hasCaughtUp(id) || this.hasSlowDisk(id));
+  /** True if the member has replied to that round, or to a later one. */
+  hasAnswered(id: MemberId, round: number): boolean {
+    return (this.answers.get(id)?.round ?? 0) >= round;
+  }
+
+  /** Like `hasCaughtUp`, but also counts entries that were not committed yet. On a narrow link those would hold up a transfer. */
+  isCurrent(id: MemberId): boolean {
+    return this.isAlive(id) && this.appliedBy(id) >= (this.rounds[0]?.last ?? 0);
   }
 
   readonly isAlive = (id: MemberId): boolean => {

@@ -106,6 +106,27 @@ describe.each(protocols)('%s', (_name, core) => {
       expect(attempts).toHaveLength(1);
     }));
 
+  test('without a name, another voter follows one that has not taken over', () =>
+    withMembers(core, async (cluster) => {
+      const attempts: number[] = [];
+      let first: number | undefined;
+      const ignores = (to: number) => to === (first ??= to);
+      const { leader } = await cluster.found(() => ({ core: ignoringTransfers(core(), attempts, ignores) }));
+      const call = cluster.at(leader).transferLeadership();
+      await cluster.pass(1200);
+      expect(await cluster.at(leader).execute(1, { timeoutMs: 100 })).toBe(2);
+      expect([leader, await call]).toEqual(cluster.leaders);
+      expect(attempts).toHaveLength(1);
+    }));
+
+  test('a leader that stops closes after one transfer that has failed', () =>
+    withMembers(core, async (cluster) => {
+      const attempts: number[] = [];
+      const { leader } = await cluster.found(() => ({ core: ignoringTransfers(core(), attempts) }));
+      await cluster.at(leader).close();
+      expect(attempts.map((atMs) => Math.round(cluster.host.monotonicMs() - atMs))).toEqual([1000]);
+    }));
+
   test('a leader of an older release is not sent the request', () =>
     withMembers(core, async (cluster) => {
       const { follower } = await cluster.found((name) => ({ transport: asOlderRelease(cluster.network.transport(urlOf(name))) }));
