@@ -1,7 +1,6 @@
 import { randomFill } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import type { Host } from '@quorate/interface';
-import { type PoolProbe, poolProbeKey } from '@quorate/interface/internal';
 import { detach } from '../detach.ts';
 import { secureRandom } from '../secure-random.ts';
 import { createTimers } from '../timers.ts';
@@ -22,7 +21,8 @@ export function nodeHost(): NodeHost {
   // event loop.
   const turn = createTurn((run) => setImmediate(run));
   const timers = createTimers(() => performance.now());
-  const probe: PoolProbe = { [poolProbeKey]: (done) => randomFill(new Uint8Array(1), () => done()) };
+  // The key is not imported, because an import of internals would tie this package to one version of the interface.
+  const probe = { [Symbol.for('quorate.probePool')]: (done: () => void) => randomFill(new Uint8Array(1), () => done()) };
   return {
     ...probe,
     monotonicMs: performance.now.bind(performance),

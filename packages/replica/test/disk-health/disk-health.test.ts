@@ -17,6 +17,7 @@ test.each([
     return new DiskHealth(member as never, {
       linkedPeers: () => [1, 2, 3].filter((id) => id !== self),
       transferLeadership: () => false,
+      handOver() {},
     });
   });
   expect(healths.map((health) => health.rank())).toEqual(ranks);

@@ -94,7 +94,7 @@ test('a leader without a fit successor hands over to the voter that has applied 
 test('a leader whose followers are silent closes after an election timeout', async () => {
   await using cluster = await start({});
   await cluster.advance(200);
-  for (const name of ['n2', 'n3']) cluster.pause(name, 20_000);
+  for (const name of ['n2', 'n3'] as const) cluster.pause(name, 20_000);
   const startMs = cluster.now();
   await cluster.members.n1.close();
   expect(cluster.now() - startMs).toBeLessThan(1200);
