@@ -6,7 +6,6 @@ import type { Uses } from './components.ts';
 import type { DeploySnapshots } from './deploys/deploy-snapshots.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import { LastTransfer, type LastTransferParts } from './leadership/last-transfer.ts';
-import type { Links } from './peers/links.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { StopOptions } from './replica.ts';
@@ -18,7 +17,6 @@ import type { TimeRecorder } from './time/time-recorder.ts';
 /** The components of the member that `Shutdown` uses. */
 export interface ShutdownParts<M> extends LastTransferParts<M> {
   readonly writer: Uses<JournalWriter<M>, 'finish'>;
-  readonly links: Uses<Links<M>, 'linkOf' | 'flush'>;
   readonly apply: AppliedState;
   readonly proposals: Uses<Proposals<M>, 'waiters' | 'refusals'>;
   readonly reads: Uses<Reads<M>, 'pending'>;

@@ -4,11 +4,11 @@ import type { Forwarding } from '../commands/forwarding.ts';
 import type { Uses } from '../components.ts';
 import type { Member } from '../member.ts';
 import type { Membership } from '../membership/membership.ts';
-import type { PeerLinks } from '../peers/links.ts';
+import type { Links } from '../peers/links.ts';
 
 export interface LastTransferParts<M> {
   readonly member: Member<M>;
-  readonly links: Pick<PeerLinks, 'linkOf'>;
+  readonly links: Uses<Links<M>, 'linkOf' | 'flush'>;
   readonly forwarding: Uses<Forwarding<M>, 'refuseAllFurther'>;
   readonly membership: Uses<Membership<M>, 'leadership'>;
 }
@@ -47,7 +47,11 @@ export class LastTransfer<M> {
     // If all members are stopped together, the target may disconnect before it is elected.
     if (this.stage.is === 'transferring' && member.leading && links.linkOf(this.stage.to) === undefined)
       this.stage = this.choosing(this.stage.untilMs);
-    if (this.stage.is === 'choosing') this.choose(now, now >= this.stage.untilMs);
+    if (this.stage.is === 'choosing') {
+      this.choose(now, now >= this.stage.untilMs);
+      // This runs after the turn has flushed its links.
+      links.flush();
+    }
     if (this.stage.is === 'transferring' && !member.leading)
       this.stage = { is: 'electing', untilMs: now + scaledWaitMs(newLeaderTimeoutMs, member.protocols.core.electionTimeoutMs) };
     // Followers of older releases keep forwarding commands here until the new leader is known, and can retry only those that are refused.
