@@ -55,8 +55,10 @@ export class Successors<M> {
     const best = sorted.find(
       (id) => this.problemOf(id, now) === undefined && (poll.hasAnswered(id, round) || !this.answersPolls(id)),
     );
-    const hasBetter = best !== undefined && sorted.some((id) => compare(id, best) < 0);
-    return hasBetter && now < beganMs + poll.timeoutMs / 2 ? undefined : best;
+    // Earlier polls may have shown already that a voter is unfit.
+    const isAwaited = (id: MemberId): boolean =>
+      now < (this.problemOf(id, now) === undefined ? beganMs : poll.sinceMs) + poll.timeoutMs / 2;
+    return best !== undefined && sorted.some((id) => compare(id, best) < 0 && isAwaited(id)) ? undefined : best;
   }
 
   /** For a leader that must leave although no voter is fit: the one that has applied the most, if any answers and reaches a quorum. */

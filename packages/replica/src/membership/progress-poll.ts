@@ -106,6 +106,11 @@ export class ProgressPoll<M> {
     return this.isAlive(id) && this.answers.get(id)?.hasSlowDisk === true;
   }
 
+  /** The time of the oldest round whose replies are valid. */
+  get sinceMs(): number {
+    return this.rounds[0]?.atMs ?? Number.POSITIVE_INFINITY;
+  }
+
   /** True if the member has replied to that round, or to a later one. */
   hasAnswered(id: MemberId, round: number): boolean {
     return (this.answers.get(id)?.round ?? 0) >= round;
