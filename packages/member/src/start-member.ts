@@ -120,7 +120,7 @@ function replicaSettingsOf<M>(
   urlRules: UrlRules,
 ): Omit<ReturnType<StartPlan<M>['partsFor']>, 'codec' | 'stateMachine' | 'onEvent'> {
   const { host, transport, clientTransport, clientGuard, snapshotCount, scrubIntervalMs, compareStatesEvery, limits } = options;
-  const { preferredLeader, preferredLeaders, advertiseClientUrl, readFrom = 'leader' } = options;
+  const { preferredLeader, preferredLeaders, keepSlowLeader, advertiseClientUrl, readFrom = 'leader' } = options;
   return {
     host,
     transport,
@@ -129,6 +129,7 @@ function replicaSettingsOf<M>(
     allowJoin: joinRulesOf(options, urlRules),
     preferredLeader,
     preferredLeaders,
+    keepSlowLeader,
     advertiseClientUrl,
     snapshotCount,
     scrubIntervalMs,

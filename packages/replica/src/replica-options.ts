@@ -92,6 +92,11 @@ export interface ReplicaOptions<M> {
    * that stops hands over to the first one that is connected. Default: no preference.
    */
   readonly preferredLeaders?: readonly string[] | undefined;
+  /**
+   * If true, this member keeps its leadership when its disk, event loop or links are much slower than those of the others, and only
+   * reports that. Default: false, so that it hands over after about seven seconds.
+   */
+  readonly keepSlowLeader?: boolean | undefined;
   /** The URL at which clients reach this member. The replica only tells it to its peers. Default: none. */
   readonly advertiseClientUrl?: string | undefined;
   /** Lets a process add itself to the cluster by asking this member. Default: such requests are refused. */
@@ -287,6 +292,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     healing: undefined,
     preferredLeader: undefined,
     preferredLeaders: undefined,
+    keepSlowLeader: false,
     advertiseClientUrl: undefined,
     allowJoin: undefined,
     repairs: undefined,
@@ -345,6 +351,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     limits: { options: limitRules(defaultReplicaLimits) },
     shared: { words: 'the result of shareResources', accepts: (value) => value instanceof ResourcePool },
     readFrom: { oneOf: ['leader', 'quorum'] },
+    keepSlowLeader: { oneOf: [true, false] },
     notifyFollowersFirst: { oneOf: [true, false] },
     tracing: { oneOf: [true, false] },
     onEvent: { type: 'function' },

@@ -33,6 +33,7 @@ const sharedWithMembers = [
   'forceNewCluster',
   'snapshotCount',
   'scrubIntervalMs',
+  'keepSlowLeader',
   'insecure',
   'onFailure',
 ] as const;

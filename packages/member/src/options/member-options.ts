@@ -103,6 +103,11 @@ export interface MemberOptions<M> {
    */
   readonly preferredLeaders?: readonly string[];
   /**
+   * If true, this member keeps its leadership when its disk, event loop or links are much slower than those of the others, and only
+   * reports that. Default: false, so that it hands over after about seven seconds.
+   */
+  readonly keepSlowLeader?: boolean;
+  /**
    * Recovers from the loss of a majority by starting a new one-member cluster with this member's data. Set it for one start
    * only. Default false.
    */
@@ -194,6 +199,7 @@ const optional = {
   joinAsLearner: undefined,
   preferredLeader: undefined,
   preferredLeaders: undefined,
+  keepSlowLeader: undefined,
   advertiseClientUrl: undefined,
   forceNewCluster: undefined,
   standbys: undefined,
@@ -254,6 +260,7 @@ const rules = {
   healAfterMs: { wholeFrom: 1 },
   snapshotCount: { wholeFrom: 1 },
   scrubIntervalMs: { wholeFrom: 0 },
+  keepSlowLeader: { oneOf: [true, false] },
   compareStatesEvery: { wholeFrom: 0 },
   readFrom: { oneOf: ['leader', 'quorum'] },
   // The fields of `limits` are checked where they are used.

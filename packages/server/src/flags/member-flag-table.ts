@@ -117,6 +117,7 @@ const clusterFlags: readonly FlagDefinition[] = [
     ),
     placeholder: 'NAME,NAME',
   },
+  flagSwitch('keep-slow-leader', 'keep leading even if the disk, event loop or links are much slower here than on the others'),
   {
     ...list('standbys', '', 'names of learners that may automatically replace a dead voter (self-healing); off if not set'),
     placeholder: 'NAME,NAME',

@@ -29,6 +29,7 @@ export interface MemberFlags {
   readonly forceNewCluster?: boolean;
   /** The names of the voters that should lead, the best first; absent if any may. */
   readonly preferredLeaders?: readonly string[];
+  readonly keepSlowLeader?: boolean;
   /** The names of learners that may replace a dead voter. Self-healing is off if this is absent or empty. */
   readonly standbys?: readonly string[];
   readonly healAfterMs?: number;

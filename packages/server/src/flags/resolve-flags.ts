@@ -66,6 +66,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
     initialClusterState: get('initial-cluster-state') === 'existing' ? 'existing' : 'new',
     forceNewCluster: values.get('force-new-cluster') === true,
     ...(list('preferred-leaders').length > 0 && { preferredLeaders: list('preferred-leaders') }),
+    ...(values.get('keep-slow-leader') === true && { keepSlowLeader: true }),
     standbys: list('standbys'),
     healAfterMs: number('heal-after'),
     ...(values.get('self-repair') === true && { selfRepair: { wiped: values.get('self-repair-wiped') === true } }),

@@ -284,6 +284,7 @@ class MemberProcess {
           snapshotCount: flags.snapshotCount,
           scrubIntervalMs: flags.scrubIntervalMs,
           preferredLeaders: flags.preferredLeaders,
+          keepSlowLeader: flags.keepSlowLeader,
           notifyFollowersFirst: state.notifyFollowersFirst ?? false,
         };
       },

@@ -37,6 +37,8 @@ export interface MemberParts {
   readonly snapshotCount: number;
   /** Default 0: no scrub. */
   readonly scrubIntervalMs?: number | undefined;
+  /** Default: false. */
+  readonly keepSlowLeader?: boolean | undefined;
   /** Passed to `createReplica`, whose default applies if it is omitted. */
   readonly graceMs?: number;
   /** The failure detector for self-healing; its timeout should be one election timeout. Without it no voter is replaced. */

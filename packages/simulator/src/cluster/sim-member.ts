@@ -117,6 +117,7 @@ export class SimMember {
       ...this.healing(parts),
       snapshotCount: parts.snapshotCount,
       scrubIntervalMs: parts.scrubIntervalMs ?? 0,
+      keepSlowLeader: parts.keepSlowLeader,
       limits: plants?.limits?.(parts.limits, this.id) ?? parts.limits,
       tracing,
       onEvent: (event) => {
