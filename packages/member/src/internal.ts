@@ -33,3 +33,4 @@ export { TimeSlices } from './changes/time-slices.ts';
 export { callSamples } from './call-samples.ts';
 export { decodeResult, encodeQuery, rethrowWithAdvice } from './queries/query-messages.ts';
 export { timedOf } from './state/deploys/plain-deploys.ts';
+export { slownessSamples } from './slowness-samples.ts';

@@ -7,6 +7,7 @@ import { engineSamples } from './engine/engine-samples.ts';
 import type { MetricLabels, MetricSample } from './metrics.ts';
 import { changeSamples, repairSamples } from './repair/repair-samples.ts';
 import { certificateSamples, diskSamples, memorySamples } from './resource-samples.ts';
+import { slownessSamples } from './slowness-samples.ts';
 
 /** The journal statistics that only increase. Each is exported as a `_total` counter, and also under its released gauge name. */
 const journalCounters: ReadonlySet<string> = new Set(['batches', 'syncs', 'bytes', 'segmentWaits', 'tornBatches', 'rewrites']);
@@ -23,6 +24,7 @@ export function memberSamples(replica: Replica, originMs: number): () => Iterabl
       ...certificateSamples(status),
       ...repairSamples(status.repairs, 'quorate'),
       ...changeSamples(status, 'quorate'),
+      ...slownessSamples(status, 'quorate'),
       ...journalSamples(status),
       ...engineSamples(status.engine === undefined ? [] : [status.engine], 'quorate'),
       ...linkSamples(status),

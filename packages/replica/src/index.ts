@@ -30,6 +30,7 @@ export type {
   ReplicaState,
   ReplicaQueues,
   ReplicaStatus,
+  SlowMember,
   SnapshotInfo,
   SnapshotProgress,
 } from './replica-status.ts';

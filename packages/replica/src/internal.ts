@@ -42,6 +42,8 @@ export { TimeMarks } from './time/time-marks.ts';
 export { InheritedSilences, minSharedSilenceMs } from './membership/inherited-silences.ts';
 export { callTypesKey, chargeKey } from './user-code/call-times.ts';
 export type { CallKind, CallTimes, ChargingHost, RecordCall } from './user-code/call-times.ts';
+export { shareMeter } from './slowness/share-meter.ts';
+export type { NodeMeter } from './slowness/share-meter.ts';
 export { TimeBudget } from './user-code/time-budget.ts';
 export type { Claim } from './user-code/time-budget.ts';
 export { sharedUserTime, userTimeOf } from './user-code/user-time-of.ts';

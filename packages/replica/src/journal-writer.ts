@@ -40,6 +40,8 @@ export class JournalWriter<M> {
   /** The highest commit index that the journal has been given. */
   private stored: Index = 0;
   private configIndex: Index = 0;
+  /** The write whose duration the meter has asked for, in the journal's numbering. */
+  private timed: { readonly write: WriteNumber; readonly atMs: number } | undefined;
 
   constructor(member: Member<M>, tracker: Uses<IncarnationTracker<M>, 'attachProgress' | 'finalBatch'>) {
     this.member = member;
@@ -110,7 +112,11 @@ export class JournalWriter<M> {
 
   /** Takes the journal's report of a durable write. */
   noteDurable(write: WriteNumber): void {
-    const { inFlight } = this;
+    const { inFlight, timed } = this;
+    if (timed !== undefined && write >= timed.write) {
+      this.member.meter.writeMs.add(this.member.now() - timed.atMs);
+      this.timed = undefined;
+    }
     while (inFlight.length > 0 && at(inFlight, 0).write <= write) {
       const done = inFlight.shift()?.done;
       if (done !== undefined) this.member.post(done);
@@ -164,6 +170,11 @@ export class JournalWriter<M> {
     const batch = this.era === undefined ? given : this.inEra(this.era, given);
     this.stored = Math.max(batch.commit, batch.snapshotMark?.index ?? 0);
     this.deadlineMs = Number.POSITIVE_INFINITY;
+    const { meter } = this.member;
+    if (meter.wantsWrite && this.timed === undefined) {
+      meter.wantsWrite = false;
+      this.timed = { write: this.coreWrites + this.otherWrites, atMs: this.member.now() };
+    }
     const number = this.member.options.storage.journal.append(this.tracker.attachProgress(batch));
     invariant(number === this.coreWrites + this.otherWrites, 'journal batches must be numbered consecutively');
   }

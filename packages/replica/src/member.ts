@@ -26,6 +26,7 @@ import type { Deliver } from './commands/waiters.ts';
 import { MemoryGate } from './memory/memory-gate.ts';
 import { reportedEpoch } from './eras/era.ts';
 import { Protocols } from './eras/protocols.ts';
+import { Meter } from './slowness/meter.ts';
 import { Callbacks } from './user-code/callbacks.ts';
 import { createUserTime, type UserTime } from './user-code/user-time.ts';
 
@@ -65,6 +66,7 @@ export class SharedState<M> {
   /** Defined if this is one of many replicas on a node. */
   readonly share: ReplicaShare | undefined;
   readonly userTime: UserTime;
+  readonly meter: Meter;
   readonly callbacks: Callbacks;
   readonly schedule: MemberWiring['schedule'];
   readonly post: MemberWiring['post'];
@@ -98,6 +100,8 @@ export class SharedState<M> {
     this.share = options.shared instanceof ResourcePool ? new ReplicaShare(this, options.shared) : undefined;
     const { host, limits } = options;
     this.userTime = this.share?.pool.userTime(host) ?? createUserTime(host, limits.sliceMs, wiring.schedule);
+    this.meter = this.share?.pool.meter ?? new Meter();
+    this.meter.budgets.add(this.userTime.budget);
     this.callbacks = new Callbacks(this.userTime.budget, wiring.schedule);
   }
 

@@ -47,6 +47,10 @@ export interface ReplicaStatus {
   readonly caughtUp?: boolean;
   /** Present while the journal's or the engine's disk hangs. The member then refuses calls, and has no links. */
   readonly isDiskStalled?: true;
+  /** The members that are much slower than the others, among this one and those that it reaches. Absent if there are none. */
+  readonly slowMembers?: readonly SlowMember[];
+  /** Likewise, the members whose wall clock is over a second from those of the others. A positive offset is ahead. */
+  readonly skewedClocks?: readonly { readonly name: string; readonly offsetMs: number }[];
   /** Absent unless the state machine has `durable`. */
   readonly engine?: EngineStatus;
   readonly applied: Index;
@@ -108,6 +112,16 @@ export interface ReplicaStatus {
   readonly messagesOut: Readonly<Record<string, number>>;
   /** The number of reads served since the process started, by method. */
   readonly readsServed?: Readonly<Partial<Record<ReadReport['method'], number>>>;
+}
+
+/** A member that has been much slower than the others for several seconds. */
+export interface SlowMember {
+  readonly name: string;
+  /** What is slow: the lag of its event loop, its writes to the journal, or its round trips to a majority of the voters. */
+  readonly cause: 'event-loop' | 'disk' | 'link';
+  /** That delay on this member, and on the others. */
+  readonly delayMs: number;
+  readonly othersMs: number;
 }
 
 /** A certificate that new connections depend on. */

@@ -37,9 +37,13 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
   metrics(): string;
   /**
    * Returns the memory that this node's replicas use together with its limit, the repairs and unfinished changes of nodes, the features
-   * that nodes hold back, and its certificates. `memory` and `certificates` are absent unless `@quorate/server` runs the node.
+   * that nodes hold back, the nodes that are slow or have a wrong clock, and its certificates. `memory`
+   * and `certificates` are absent unless `@quorate/server` runs the node.
    */
-  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'certificates'> &
+  status(): Pick<
+    ReplicaStatus,
+    'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'slowMembers' | 'skewedClocks' | 'certificates'
+  > &
     DivergenceStatus & {
       /** Present while links carry less than this node sends: the name of each other node, and the rate that its link does carry. */
       readonly saturatedLinks?: readonly { readonly node: string; readonly bytesPerSecond: number }[];
@@ -95,7 +99,8 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     imposeState: (name: string, options?: CallOptions) => imposeGroupState(context, name, options),
     metrics: nodeMetrics(context),
     status() {
-      const { repairs, pendingChanges, pendingFeatures, certificates } = context.directoryReplica.status();
+      const { repairs, pendingChanges, pendingFeatures, slowMembers, skewedClocks, certificates } =
+        context.directoryReplica.status();
       const memory = context.memory?.budget.status();
       const saturatedLinks = context.network.saturatedLinks();
       return {
@@ -104,6 +109,8 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
         ...(repairs && { repairs }),
         ...(pendingChanges && { pendingChanges }),
         ...(pendingFeatures && { pendingFeatures }),
+        ...(slowMembers && { slowMembers }),
+        ...(skewedClocks && { skewedClocks }),
         ...(certificates && { certificates }),
         ...(saturatedLinks.length > 0 && { saturatedLinks }),
       };

@@ -33,6 +33,7 @@ export class Controller {
     const { directory, directoryReplica, network, replicas, requests, host } = context;
     this.context = context;
     this.reporter = new Reporter(context);
+    context.meter.onPeriod = () => this.reporter.onPeriod();
     this.mover = new Mover(context);
     this.journalLimits = new JournalLimits(context);
     this.announcer = new Announcer(context);

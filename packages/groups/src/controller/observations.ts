@@ -11,6 +11,7 @@ interface NodeState {
   readonly failed: Set<MemberId>;
   readonly stuck: ReadonlyMap<MemberId, 'disk' | 'snapshot'>;
   reachable: readonly NodeId[];
+  awake?: ReadonlySet<MemberId> | undefined;
 }
 
 /** What the nodes have reported, combined with the directory's records into the placer's view. */
@@ -18,8 +19,8 @@ export class Observations {
   private readonly states = new Map<NodeId, NodeState>();
 
   /** Returns false if the report is about changes to one that is not known here. */
-  take(node: NodeId, { isFull, leaders, failed, others, stuck, reachable }: Report): boolean {
-    const state = isFull
+  take(node: NodeId, { isFull, leaders, failed, others, stuck, reachable, awake }: Report): boolean {
+    const state: NodeState | undefined = isFull
       ? { leaders: new Map<MemberId, number>(), failed: new Set<MemberId>(), stuck: new Map(stuck), reachable }
       : this.states.get(node);
     if (state === undefined) return false;
@@ -28,6 +29,7 @@ export class Observations {
     for (const member of failed) state.failed.add(member);
     for (const [member, bytes] of leaders) state.leaders.set(member, bytes);
     state.reachable = reachable;
+    state.awake = awake && new Set(awake);
     this.states.set(node, state);
     return true;
   }
@@ -38,6 +40,10 @@ export class Observations {
 
   has(node: NodeId): boolean {
     return this.states.has(node);
+  }
+
+  isSlow(node: NodeId): boolean {
+    return this.states.get(node)?.awake !== undefined;
   }
 
   /** True if any node that has reported is connected to this one. */
@@ -69,7 +75,8 @@ export class Observations {
       return was || stays ? { node, change: changeOf(was, stays), isFailed } : [];
     });
     const bytes = leader && this.states.get(leader.node)?.leaders.get(leader.member);
-    return { id, machine, placement, space: partition?.space, replicas: placed, leader: leader?.node, bytes, isPinned };
+    const isIdle = leader && this.states.get(leader.node)?.awake?.has(leader.member) === false;
+    return { id, machine, placement, space: partition?.space, replicas: placed, leader: leader?.node, bytes, isPinned, isIdle };
   }
 }
 

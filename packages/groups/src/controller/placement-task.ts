@@ -104,6 +104,7 @@ export class PlacementTask {
     const nodes = placerNodes(directory.nodes, (node) => this.liveness(node)).map((node) => ({
       ...node,
       cutFrom: this.cutLinks.of(node.id, now),
+      isSlow: this.observations.isSlow(node.id),
     }));
     this.poll(nodes, now);
     // Until every node that is up has reported, the leaders and the failed replicas are only partly known.

@@ -18,12 +18,15 @@ export interface Report {
   readonly stuck?: readonly (readonly [MemberId, 'disk' | 'snapshot'])[];
   /** All nodes that the sender is connected to. */
   readonly reachable: readonly NodeId[];
+  /** Present while the node is slow and gives up its leaderships: all its replicas that lead a group that is not quiescent. */
+  readonly awake?: readonly MemberId[];
   /** Present in the last report of a node that is shutting down, which must not be given its leaderships back. */
   readonly isStopping?: true;
 }
 
 /** Returns this node's report about some of its replicas, or a full one. */
-export function reportOf({ replicas, directoryReplica, network }: ControlContext, changed?: Iterable<HostedReplica>): Report {
+export function reportOf(context: ControlContext, changed?: Iterable<HostedReplica>): Report {
+  const { replicas, directoryReplica, network, meter } = context;
   const hosted = [...(changed ?? replicas.all())];
   const members = (test: (one: HostedReplica) => boolean): MemberId[] => hosted.filter(test).map(({ member }) => member);
   const stuck = changed === undefined ? hosted.flatMap(stuckEntry) : [];
@@ -34,6 +37,7 @@ export function reportOf({ replicas, directoryReplica, network }: ControlContext
     failed: members(({ state }) => state === 'failed'),
     others: changed === undefined ? [] : members((one) => !leads(one) && one.state !== 'failed'),
     reachable: directoryReplica.status().config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
+    ...(meter.isYielding && { awake: [...replicas.all()].filter(leadsAwake).map(({ member }) => member) }),
   };
 }
 
@@ -48,6 +52,10 @@ function leads({ isLeader, state }: HostedReplica): boolean {
   return isLeader && state === 'running';
 }
 
+function leadsAwake(hosted: HostedReplica): boolean {
+  return leads(hosted) && hosted.replica?.status().core?.quiescent !== true;
+}
+
 /** Keeps the directory's leader informed. It sends a full report to each new leader, and from then on only changes. */
 export class Reporter {
   private readonly context: ControlContext;
@@ -57,6 +65,7 @@ export class Reporter {
   private needsFull = true;
   private hasNews = false;
   private isSending = false;
+  private wasYielding = false;
 
   constructor(context: ControlContext) {
     this.context = context;
@@ -78,6 +87,13 @@ export class Reporter {
   onReplica(hosted: HostedReplica): void {
     if (!this.needsFull) this.changed.add(hosted);
     this.wake();
+  }
+
+  /** A slow node reports after each period of its meter, because groups may have woken. */
+  onPeriod(): void {
+    const { isYielding } = this.context.meter;
+    if (isYielding || this.wasYielding) this.wake();
+    this.wasYielding = isYielding;
   }
 
   stop(): void {

@@ -9,6 +9,7 @@ import {
   engineSamples,
   memorySamples,
   repairSamples,
+  slownessSamples,
 } from '@quorate/member/internal';
 import { sharedUserTime } from '@quorate/replica/internal';
 import { isListed, nodesSeenBy } from '../admin/lookups.ts';
@@ -50,6 +51,7 @@ export function nodeMetrics(context: NodeContext): () => string {
   metrics.collect(() => memorySamples(context.memory?.budget.status()));
   metrics.collect(() => repairSamples(context.directoryReplica.status().repairs, 'quorate_node'));
   metrics.collect(() => changeSamples(context.directoryReplica.status(), 'quorate_node'));
+  metrics.collect(() => slownessSamples(context.directoryReplica.status(), 'quorate_node'));
   metrics.collect(() => callSamples(sharedUserTime(context.shared, context.host).calls, 'quorate_node'));
   metrics.collect(() => certificateSamples(context.directoryReplica.status()));
   metrics.collect(() => {

@@ -1,5 +1,6 @@
 import type { Host, SharedStorage } from '@quorate/interface';
 import type { Replica, SharedResources } from '@quorate/replica';
+import type { NodeMeter } from '@quorate/replica/internal';
 import type { NodeRequests } from '../calls/node-requests.ts';
 import type { DirectoryMachine } from '../directory/directory-machine.ts';
 import type { NodeId } from '../identifiers.ts';
@@ -23,6 +24,8 @@ export interface HostingContext {
   readonly protocol: Protocol;
   /** The node's limits, which all replicas but the directory's draw on. */
   readonly shared: SharedResources;
+  /** Says whether this node is slow, from the measurements of all its replicas. */
+  readonly meter: NodeMeter;
   /** Undefined if the platform sets no memory limit. */
   readonly memory?: NodeMemory | undefined;
   readonly storage: SharedStorage;

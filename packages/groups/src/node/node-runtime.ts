@@ -2,7 +2,7 @@ import { invariant } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { shareResources } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
-import type { RepairCheck } from '@quorate/replica/internal';
+import { type RepairCheck, shareMeter } from '@quorate/replica/internal';
 import { Admin } from '../admin/admin.ts';
 import { NodeRequests } from '../calls/node-requests.ts';
 import { Router } from '../calls/router.ts';
@@ -95,6 +95,7 @@ class Runtime implements NodeRuntime {
     const { identity, state } = directoryReplica.status();
     invariant(identity !== undefined, "the directory's replica must have started");
     const { host } = this.loop;
+    const shared = shareResources(options.limits);
     const base: HostingContext = {
       options,
       host,
@@ -104,7 +105,8 @@ class Runtime implements NodeRuntime {
       clusterId: identity.clusterId,
       electionTimeoutMs: this.electionTimeoutMs,
       protocol: (options.wrapCore ?? quiescing)(options.core, options.codec),
-      shared: shareResources(options.limits),
+      shared,
+      meter: shareMeter(directoryReplica, shared),
       storage: options.storage,
       network,
       requests: new NodeRequests(host, network, identity.member),

@@ -133,6 +133,7 @@ export class Proposals<M> {
       length,
     });
     member.counters.submitted += 1;
+    member.meter.calls += 1;
     member.schedule();
     return this.waiters.next - 1;
   }
@@ -308,6 +309,7 @@ export class Proposals<M> {
     this.nextId += count;
     this.runs.list.push({ firstId, count, bytes: payloadBytes(payloads), reported: 0, own, forwarded, onRejected });
     member.counters.proposed += count;
+    member.meter.calls += count;
     member.step({ type: 'propose', run: { firstId, count, body, ends, checksums } });
   }
 

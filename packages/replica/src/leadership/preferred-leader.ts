@@ -53,7 +53,8 @@ export class PreferredLeader<M> {
       return false;
     }
     if (!this.outranks(this.name, member.options.name)) return false;
-    if (!this.agrees(id) || this.transfers.successors.problemOf(id, now) !== undefined) return true;
+    const { successors } = this.transfers;
+    if (!this.agrees(id) || successors.problemOf(id, now) !== undefined || successors.avoids(id)) return true;
     const waitMs =
       healthyTimeouts * this.transfers.timeoutMs * 2 ** Math.min(this.failures + Number(this.hasTried), maxDoublings);
     if (now < healthySinceMs + waitMs || roster.config.next !== undefined || this.transfers.start(id, now) !== undefined)

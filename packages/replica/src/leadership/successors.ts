@@ -45,12 +45,13 @@ export class Successors<M> {
 
   /**
    * Polls the voters, and returns the best one that can take over now. It must be called again until it returns one. Those in `failed`
-   * come last, in that order. A better one is awaited for half an election timeout, because it may only be further away.
+   * come last, in that order, and slow ones just before. A better one is awaited for half an election timeout, because it may only be further away.
    */
   choose(now: number, failed: readonly MemberId[] = []): MemberId | undefined {
     const { poll } = this;
     const { round, beganMs } = this.searchAt(now);
-    const compare = (a: MemberId, b: MemberId): number => failed.indexOf(a) - failed.indexOf(b) || this.rank(a) - this.rank(b);
+    const compare = (a: MemberId, b: MemberId): number =>
+      failed.indexOf(a) - failed.indexOf(b) || Number(this.avoids(a)) - Number(this.avoids(b)) || this.rank(a) - this.rank(b);
     const sorted = this.candidates().toSorted((a, b) => compare(a, b) || poll.appliedBy(b) - poll.appliedBy(a));
     const best = sorted.find(
       (id) => this.problemOf(id, now) === undefined && (poll.hasAnswered(id, round) || !this.answersPolls(id)),
@@ -59,6 +60,11 @@ export class Successors<M> {
     const isAwaited = (id: MemberId): boolean =>
       now < (this.problemOf(id, now) === undefined ? beganMs : poll.sinceMs) + poll.timeoutMs / 2;
     return best !== undefined && sorted.some((id) => compare(id, best) < 0 && isAwaited(id)) ? undefined : best;
+  }
+
+  /** True if a member is slow, so that it leads only if it is named, or no other can. */
+  avoids(id: MemberId): boolean {
+    return this.parts.member.options.keepSlowLeader !== true && this.poll.isSlow(id);
   }
 
   /** For a leader that must leave although no voter is fit: the one that has applied the most, if any answers and reaches a quorum. */

@@ -1,6 +1,7 @@
 import type { Index, MemberId, Progress, ProgressRequest } from '@quorate/interface';
 import { hasQuorum } from '@quorate/interface/internal';
 import { preferredNames } from '../leadership/preference.ts';
+import { probeRound } from '../slowness/probes.ts';
 import type { MembershipParts } from './membership-parts.ts';
 
 /**
@@ -19,7 +20,7 @@ export class ProgressPoll<M> {
   private round = 0;
   /** The latest rounds, with this member's applied and last index when each began. */
   private rounds: { readonly round: number; readonly applied: Index; readonly last: Index; readonly atMs: number }[] = [];
-  private readonly answers = new Map<MemberId, Progress>();
+  private readonly answers = new Map<MemberId, Progress & { readonly isSlow: boolean }>();
 
   constructor(parts: MembershipParts<M>) {
     this.parts = parts;
@@ -73,7 +74,7 @@ export class ProgressPoll<M> {
     const { voters } = roster.config;
     const now = member.now();
     // A silent link stays up for seconds, so a member that may be handed the leadership tests its links with polls of its own.
-    if (peer === member.role?.leader && preferredNames(options).includes(options.name)) this.ask(now);
+    if (round !== probeRound && peer === member.role?.leader && preferredNames(options).includes(options.name)) this.ask(now);
     const reaches = (id: MemberId): boolean => id === options.self || this.mayReach(id, now);
     const lacksQuorum = voters.includes(options.self) && !hasQuorum(member.protocols.core, voters, reaches, options.self);
     const disk = member.diskHealth.isSlow && { hasSlowDisk: true };
@@ -92,8 +93,8 @@ export class ProgressPoll<M> {
     return this.isAlive(id) && this.answers.get(id)?.lacksQuorum === true;
   }
 
-  receive(peer: MemberId, answer: Progress): void {
-    if (answer.round <= this.round) this.answers.set(peer, answer);
+  receive(peer: MemberId, answer: Progress, isSlow = false): void {
+    if (answer.round <= this.round) this.answers.set(peer, { ...answer, isSlow });
   }
 
   /** Returns the member's applied index, or 0 if it has not replied recently. */
@@ -104,6 +105,11 @@ export class ProgressPoll<M> {
   /** True if the member has recently replied that its disk is too slow for it to lead. */
   hasSlowDisk(id: MemberId): boolean {
     return this.isAlive(id) && this.answers.get(id)?.hasSlowDisk === true;
+  }
+
+  /** True if the member, or its node, has recently replied that it is much slower than the others. */
+  isSlow(id: MemberId): boolean {
+    return this.isAlive(id) && this.answers.get(id)?.isSlow === true;
   }
 
   /** The time of the oldest round whose replies are valid. */

@@ -34,7 +34,7 @@ interface MessageParts<M> {
   readonly comparison: Uses<StateComparison<M>, 'receive'>;
   readonly time: Uses<TimeRecorder<M>, 'tell' | 'request' | 'receive'>;
   readonly versions: Uses<VersionNegotiator<M>, 'linkUp'>;
-  readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'take'>;
+  readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'slowness' | 'take'>;
   readonly trials: Uses<UpgradeTrials<M>, 'receive' | 'cancel'> | undefined;
   readonly campaign: FirstCampaign<M>;
   readonly divergence: Uses<Divergence<M>, 'receive'> | undefined;
@@ -58,6 +58,7 @@ export class PeerMessages<M> implements LinkListener {
     eras?.announce(peer);
     membership.announceMembers(peer);
     membership.silences.forget(peer);
+    membership.slowness?.linkUp(peer);
     pull.linkUp();
     campaign.beginIfLinked();
   }

@@ -130,6 +130,7 @@ export class Reads<M> {
     const notRunning = member.notRunning();
     if (notRunning !== undefined) return this.fail(query, notRunning);
     member.counters.reads += 1;
+    member.meter.calls += 1;
     const after = query.after ?? 0;
     if (level !== 'linearizable' && this.mayServe && after <= this.applied && this.paced?.isBehind !== true) {
       this.answerSoon(query, level);

@@ -1,4 +1,5 @@
 import type { Host } from '@quorate/interface';
+import { Meter } from '../slowness/meter.ts';
 import { createBucket } from '../snapshots/token-bucket.ts';
 import type { TokenBucket } from '../snapshots/token-bucket.ts';
 import { createUserTime, type UserTime } from '../user-code/user-time.ts';
@@ -48,6 +49,7 @@ export class ResourcePool implements SharedResources {
   /** The size of the entries that all followers have waiting for the disk, and its limit. Those of leaders count as `commands`. */
   unwrittenBytes = 0;
   readonly maxUnwrittenBytes: number;
+  meter: Meter = new Meter();
   private time: UserTime | undefined;
 
   constructor(limits: SharedLimits) {

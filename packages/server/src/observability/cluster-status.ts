@@ -19,6 +19,9 @@ export interface ClusterStatus {
   readonly pendingChanges?: readonly (Omit<PendingChange, 'id'> & { readonly id: string })[] | undefined;
   /** The features that members hold back, if there are any. */
   readonly pendingFeatures?: ReplicaStatus['pendingFeatures'];
+  /** The members that are much slower than the others, and those whose wall clock is wrong, if there are any. */
+  readonly slowMembers?: ReplicaStatus['slowMembers'];
+  readonly skewedClocks?: ReplicaStatus['skewedClocks'];
   /** The repairs that this member has had, granted and put off, if it has self-repair. */
   readonly repairs?: ReplicaStatus['repairs'];
   /** The certificates to renew first, if the member has TLS. */
@@ -49,6 +52,8 @@ export function clusterStatus(
     memory,
     pendingChanges,
     pendingFeatures,
+    slowMembers,
+    skewedClocks,
     repairs,
     certificates,
     links = [],
@@ -68,6 +73,8 @@ export function clusterStatus(
     ...(memory && { memory }),
     ...(pendingChanges && { pendingChanges: pendingChanges.map((change) => ({ ...change, id: change.id.toString(16) })) }),
     ...(pendingFeatures && { pendingFeatures }),
+    ...(slowMembers && { slowMembers }),
+    ...(skewedClocks && { skewedClocks }),
     ...(repairs && { repairs }),
     ...(certificates && { certificates }),
     members: config.members.map(({ id }) => {

@@ -145,7 +145,7 @@ class Plan {
     this.steps.push({ type: 'place', group: group.id, nodes: [leader.id, ...others], leader: leader.id });
   }
 
-  /** Moves the leader away from a cut link, off a draining node, or to its region. Returns false if it is where it should be. */
+  /** Moves the leader away from a cut link, off a draining or slow node, or to its region. Returns false if it is where it should be. */
   private returnLeader(subject: Subject): boolean {
     const { leader } = subject;
     const best = bestLeader(subject);
@@ -242,12 +242,13 @@ function hasRoom(site: Site, group: PlacerGroup): boolean {
 }
 
 /** A lower rank is a better place for the leader. */
-function leaderRank({ rule, voters }: Pick<Subject, 'rule' | 'voters'>, site: Site): number {
+function leaderRank({ group, rule, voters }: Omit<Subject, 'leader'>, site: Site): number {
   const { eligible, placement, machine } = rule;
   let cuts = 0;
   // Every node has a copy of the directory.
   for (const node of site.node?.cutFrom ?? []) if (machine === undefined || voters.some((one) => one.site.id === node)) cuts++;
-  return 4 * cuts + (eligible.has(site) ? 0 : 2) + (site.node?.region === placement.leaderRegion ? 0 : 1);
+  const isSlow = site.node?.isSlow === true && !(group.isIdle === true && site.id === group.leader);
+  return 8 * cuts + (eligible.has(site) ? 0 : 4) + (isSlow ? 2 : 0) + (site.node?.region === placement.leaderRegion ? 0 : 1);
 }
 
 function bestLeader(subject: Omit<Subject, 'leader'>): Site | undefined {

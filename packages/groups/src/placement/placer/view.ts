@@ -12,6 +12,8 @@ export interface PlacerNode extends PlacementNode {
   readonly isFull?: boolean | undefined;
   /** The running nodes that it cannot reach. A leader goes where the fewest of its group's replicas are among them. */
   readonly cutFrom?: readonly NodeId[];
+  /** A slow node keeps its replicas, but leads a group only if no other node can, or the group is idle. */
+  readonly isSlow?: boolean;
 }
 
 /** A replica, as the placer sees it. */
@@ -35,6 +37,8 @@ export interface PlacerGroup {
   /** Empty if the group has not been placed. */
   readonly replicas: readonly PlacerReplica[];
   readonly leader?: NodeId | undefined;
+  /** True if the leader is on a slow node and the group is quiescent, so that a transfer would wake it for nothing. */
+  readonly isIdle?: boolean | undefined;
   /** The target of a leadership transfer in progress. */
   readonly transferTo?: NodeId | undefined;
   /** True if a replacement has just failed as well. No new change begins, but one in progress may be canceled. */
