@@ -135,6 +135,16 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} uses more than 90 % of its memory. Raise its memory limit.'
+      - alert: QuorateMemberSlow
+        expr: |
+          max by (job, instance, cause) (
+            quorate_slow == 1 or quorate_node_slow == 1
+              or label_replace(quorate_clock_offset_seconds != 0 or quorate_node_clock_offset_seconds != 0, "cause", "wall-clock", "", "")
+          )
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The {{ $labels.cause }} of {{ $labels.instance }} is far from those of the others. Its log has the figures.'
       - alert: QuorateSlowDisk
         expr: |
           quantile_over_time(0.5, quorate_journal_last_sync_seconds[5m]) > 0.1 and changes(quorate_journal_syncs_total[2m]) > 0

@@ -45,14 +45,20 @@ export function keepRefreshing(load, show, { whileHidden = false } = {}) {
 
 /** Fills the heading and the verdict from `status.json`. `alarms` are the service's own problems, as sentences. */
 export function showCluster(
-  { name, protocol, clusterId, health, leader, members, pendingChanges = [], certificates },
+  { name, protocol, clusterId, health, leader, members, pendingChanges = [], certificates, ...rest },
   { alarms = [], waiting = 'Requests' } = {},
 ) {
   fill('name', [name]);
   fill('cluster', [`${protocols[protocol] ?? protocol ?? 'Protocol'} · cluster ${clusterId}`]);
   const missing = members.filter(({ isLinked }) => !isLinked).map((member) => member.name);
   const links = missing.length > 0 ? [`This member has no link to ${missing.join(', ')}.`] : [];
-  const problems = [...alarms, ...links, ...pendingChanges.map(describeChange), ...certificateProblems(certificates)];
+  const problems = [
+    ...alarms,
+    ...links,
+    ...slownessProblems(rest),
+    ...pendingChanges.map(describeChange),
+    ...certificateProblems(certificates),
+  ];
   if (typeof leader !== 'string')
     showVerdict('No leader', [`${waiting} wait until a majority of the voters has elected a leader.`, ...problems]);
   else if (!health.healthy) showVerdict('Not ready', [health.reason, ...problems]);
@@ -68,6 +74,21 @@ export function certificateProblems(certificates = []) {
       ({ subject, file, expiresAtMs }) =>
         `The certificate "${subject}" in ${file} is valid only until ${new Date(expiresAtMs).toLocaleString()}.`,
     );
+}
+
+const slowParts = { 'event-loop': 'event loop', disk: 'disk', link: 'network' };
+
+/** Describes the `slowMembers` and `skewedClocks` of `status.json`. */
+export function slownessProblems({ slowMembers = [], skewedClocks = [] }) {
+  return [
+    ...slowMembers.map(
+      ({ name, cause, delayMs, othersMs }) =>
+        `The ${slowParts[cause]} of ${name} is slow: ${duration(Math.round(delayMs))}, against ${duration(Math.round(othersMs))} on the others.`,
+    ),
+    ...skewedClocks.map(
+      ({ name, offsetMs }) => `The clock of ${name} is ${duration(Math.abs(offsetMs))} ${offsetMs > 0 ? 'ahead' : 'behind'}.`,
+    ),
+  ];
 }
 
 function describeChange({ kind, name, sinceMs, waitsFor }) {

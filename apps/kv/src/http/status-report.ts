@@ -46,6 +46,8 @@ export function statusReport(service: StatusContext, { writes }: CallMeter, heal
     history: status.history,
     pendingChanges: status.pendingChanges?.map((change) => ({ ...change, id: change.id.toString(16) })),
     pendingFeatures: status.pendingFeatures,
+    slowMembers: status.slowMembers,
+    skewedClocks: status.skewedClocks,
     repairs: status.repairs,
     certificates: status.certificates,
     store: options.machine === service.machine ? storeOf(service) : {},

@@ -1,5 +1,15 @@
 import { nodesView, partitionsView, tablesView } from './lists.mjs';
-import { certificateProblems, count, fetchJson, fill, keepRefreshing, protocols, showVerdict, tile } from './view.mjs';
+import {
+  certificateProblems,
+  count,
+  fetchJson,
+  fill,
+  keepRefreshing,
+  protocols,
+  showVerdict,
+  slownessProblems,
+  tile,
+} from './view.mjs';
 
 const refresh = keepRefreshing(load, show);
 addEventListener('hashchange', refresh);
@@ -33,7 +43,7 @@ function show(status) {
   fill('partitions', partitionsView(status, selected, listed));
 }
 
-function showProblems({ leader, health, nodes, partitions, certificates }) {
+function showProblems({ leader, health, nodes, partitions, certificates, ...rest }) {
   const line = (text, what) => (what ? [`${text}: ${what}.`] : []);
   const names = (test) => nodes.flatMap((node) => (test(node) ? [node.name] : [])).join(', ');
   const alarms = [
@@ -46,6 +56,7 @@ function showProblems({ leader, health, nodes, partitions, certificates }) {
   const problems = [
     ...alarms,
     ...certificateProblems(certificates),
+    ...slownessProblems(rest),
     ...line(
       'Nodes that are down',
       names(({ isUp }) => !isUp),

@@ -80,7 +80,8 @@ export class Probes<M> {
       if (link === undefined || !roster.config.voters.includes(id)) continue;
       isSaturated ||= saturatedAt(member.options.transport, link) !== undefined;
       times.push(ms);
-      usual.push(peer.usualMs);
+      // A peer with a blocked event loop answers late on the best link.
+      usual.push(peer.usualMs + 2 * (peer.heard?.vitals?.delays['event-loop'] ?? 0));
     }
     const ms = lowerMedian(times);
     return ms === undefined ? undefined : { ms, isUnusual: !isSaturated && ms > 10 + 1.5 * (lowerMedian(usual) ?? ms) };

@@ -61,20 +61,10 @@ export async function gatherStatus(context: ServerContext): Promise<object> {
       placement: partitions[0]?.placement,
       health: worstFirst[rank],
     }));
-  const { name, clusterId, protocol, history, leader, memory, pendingChanges, pendingFeatures, repairs, certificates } =
-    clusterStatus(replica.status(), host.monotonicMs());
+  const { members: _members, ...cluster } = clusterStatus(replica.status(), host.monotonicMs());
   const partitions = Object.fromEntries(worstFirst.map((one) => [one, groups.filter((group) => group.health === one).length]));
   return {
-    name,
-    clusterId,
-    protocol,
-    history,
-    leader,
-    memory,
-    pendingChanges,
-    pendingFeatures,
-    repairs,
-    certificates,
+    ...cluster,
     health: health(),
     nodes,
     tableCount: byTable.size,
