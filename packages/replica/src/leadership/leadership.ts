@@ -24,7 +24,7 @@ export class Leadership<M> {
   private readonly preferred: readonly PreferredLeader<M>[];
   private calls: TransferCall[] = [];
   /** A request of this member to leave its role, which lasts until a transfer has begun. */
-  private handover: { readonly untilMs: number; readonly onBegun: () => void } | undefined;
+  private handover: { readonly untilMs: number; readonly anyFromMs: number; readonly onBegun: () => void } | undefined;
   private isConfirming = false;
   private lastToken = 0;
 
@@ -55,9 +55,14 @@ export class Leadership<M> {
     return this.wake();
   }
 
-  /** Lets a leader that may never settle transfer its role to any fit voter. It gives up if none is found soon. */
-  handOver(onBegun: () => void): void {
-    this.handover = { untilMs: this.parts.member.now() + this.refusalRetryMs, onBegun };
+  /**
+   * Lets a leader that may never settle transfer its role to any fit voter. It gives up if none is found soon. With `isLate`, the voter
+   * that has applied the most will do after an election timeout, because behind a late link none ever seems to have caught up.
+   */
+  handOver(onBegun: () => void, isLate = false): void {
+    const now = this.parts.member.now();
+    const anyFromMs = Math.min(this.handover?.anyFromMs ?? Infinity, isLate ? now + this.transfers.timeoutMs : Infinity);
+    this.handover = { untilMs: now + this.refusalRetryMs, anyFromMs, onBegun };
     this.wake();
   }
 
@@ -95,7 +100,7 @@ export class Leadership<M> {
     const { handover } = this;
     if (handover === undefined) return false;
     const isWanted = now < handover.untilMs && this.parts.member.state === 'running';
-    if (isWanted && this.transfers.startUnsettled(0, now) !== undefined) return true;
+    if (isWanted && this.transfers.startUnsettled(0, now, now >= handover.anyFromMs) !== undefined) return true;
     this.handover = undefined;
     if (isWanted) handover.onBegun();
     return false;

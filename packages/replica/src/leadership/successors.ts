@@ -72,7 +72,7 @@ export class Successors<M> {
     const { poll } = this;
     return this.candidates()
       .filter((id) => poll.isAlive(id) && !poll.lacksQuorum(id))
-      .toSorted((a, b) => poll.appliedBy(b) - poll.appliedBy(a))[0];
+      .toSorted((a, b) => Number(this.avoids(a)) - Number(this.avoids(b)) || poll.appliedBy(b) - poll.appliedBy(a))[0];
   }
 
   /** Polls the members, and returns why one of them cannot take over now. Returns undefined if it can. */

@@ -37,8 +37,8 @@ export class TransferLeader<M> {
     return this.leader.isSettledLeader && to !== this.parts.member.options.self ? this.startUnsettled(to, now) : leaderChanged;
   }
 
-  /** Like `start`, also for a leader that applies nothing, and so may never settle. */
-  startUnsettled(to: MemberId, now: number): Refusal | undefined {
+  /** Like `start`, also for a leader that applies nothing, and so may never settle. `takesAny` allows the last resort. */
+  startUnsettled(to: MemberId, now: number, takesAny = false): Refusal | undefined {
     const { member } = this.parts;
     const { successors } = this;
     const { role } = member;
@@ -52,7 +52,8 @@ export class TransferLeader<M> {
         ? { code: 'E_TRANSFERRING', text: 'a leadership transfer is in progress. Try again.' }
         : this.failureOf(tried.at(-1) ?? 0);
     }
-    const target = to === 0 ? (successors.choose(now, tried) ?? noSuccessor) : (successors.problemOf(to, now) ?? to);
+    const chosen = (): MemberId | undefined => successors.choose(now, tried) ?? (takesAny ? successors.lastResort() : undefined);
+    const target = to === 0 ? (chosen() ?? noSuccessor) : (successors.problemOf(to, now) ?? to);
     if (typeof target !== 'number') return target;
     this.attempt = { tried: [...tried.filter((id) => id !== target), target], epoch: role.epoch, atMs: now };
     member.step({ type: 'transfer', to: target });

@@ -51,7 +51,7 @@ export class SlowLeader<M> {
     this.leadership.handOver(() => {
       this.nextAttemptMs = member.now() + retryMs * 2 ** this.attempts++;
       member.log('warn', `transferring leadership, because ${subjects[cause]} slow`);
-    });
+    }, cause === 'link');
   }
 
   recovered(): void {

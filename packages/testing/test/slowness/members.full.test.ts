@@ -54,6 +54,13 @@ describe('a slow leader is replaced', () => {
     expect(machines.moves).toHaveLength(1);
   });
 
+  test('if its links are so late that no follower ever seems to have caught up', async () => {
+    const { machines, pass } = await start();
+    machines.distance(0, 400);
+    await pass(14_000);
+    expect(machines.moves).toHaveLength(1);
+  });
+
   test('by a healthy member, if a follower is slow too', async () => {
     const { machines, pass } = await start(raft, { size: 5, options: { preferredLeaders: ['n0', 'n2', 'n4'] } });
     machines.slow(2, 'late');

@@ -25,7 +25,7 @@ test.each(cores.map(([name, core], i) => [name, (['throttled', 'late', 'disk of 
     await pass(13_000);
     expect(await measure(3000)).toBeGreaterThan(0.9);
     expect(await ledBy('n0')).toEqual([idle]);
-    expect(nodes[0].metrics()).toContain('quorate_node_quiescent_replicas 1\n');
+    expect(nodes[0].metrics()).toContain('quorate_node_quiescent_replicas 5\n');
     expect(nodes[0].metrics()).toMatch(/^quorate_node_slow\{.*\} 1$/mu);
     expect(nodes[2].status().slowMembers).toMatchObject([{ name: 'n0' }]);
     machines.write([handle(idle)], 300);

@@ -85,9 +85,9 @@ export class SlowMachines {
     if (fault === 'throttled') this.every(100, () => this.boots[machine].pause(90), lasts);
     if (fault === 'blocked') this.every(250, () => this.boots[machine].pause(200), lasts);
     if (fault !== 'flapping') return;
-    let isCut = false;
+    let turns = 0;
     const cut = (from: number, to: number) => from === machine + 1 || to === machine + 1;
-    this.every(700, () => this.world.partition((isCut = !isCut) ? cut : undefined), lasts);
+    this.every(700, () => this.world.partition(++turns % 2 === 1 ? cut : undefined), lasts);
   }
 
   /** Sets the one-way delay between a machine and all others. */
