@@ -23,8 +23,8 @@ export function lowerMedian(values: readonly number[], key = (value: number): nu
 
 const keptPeriods = 8;
 const slowPeriods = 6;
-/** An idle member writes nothing, so its disk is judged by older periods, up to this age. */
-const maxAgeMs = 60_000;
+/** A disk with few writes is judged by older periods, up to this age. The entries that only record the time are too rare for a verdict. */
+const maxAgeMs = 20_000;
 
 /**
  * One kind of delay in the latest periods. A member compares its own `lasting` with the `high` of its peers. So no single pause makes it

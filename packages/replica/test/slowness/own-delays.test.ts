@@ -24,8 +24,8 @@ test.each([
   expect([2, 3].map((periods) => after([8, well], [periods, period]).announced()[cause] > 20)).toEqual([false, true]);
 });
 
-test('an idle disk is judged by its last writes for a minute', () => {
-  const idle = [50, 60].map((periods) => after([8, { writeMs: 100 }], [periods, {}]));
+test('an idle disk is judged by its last writes for a while', () => {
+  const idle = [14, 20].map((periods) => after([8, { writeMs: 100 }], [periods, {}]));
   expect(idle.map((own) => [own.exceeds('disk', 1), own.announced().disk])).toEqual([
     [true, 100],
     [false, Number.NaN],
