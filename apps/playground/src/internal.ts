@@ -6,10 +6,13 @@ export { Operator } from './scenario/operator.ts';
 export { scheduleRequests } from './scenario/requests.ts';
 export {
   burst,
+  cpuLimit,
   defaultScenario,
   faultTable,
+  lateMs,
   machines,
   scenarioProblem,
   settings as scenarioSettings,
+  slowSyncMs,
   throttledRate,
 } from './scenario/scenario.ts';

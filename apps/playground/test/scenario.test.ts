@@ -133,3 +133,15 @@ test.each([
 ])('the members in "%s" are %j', (text, ids) => {
   expect(membersNamedIn(text)).toEqual(ids);
 });
+
+test.each(['limit-cpu', 'delay-packets'])('%s at the leader delays requests until it is healed', (fault) => {
+  const slow = new Run(`members=3&seconds=3&delay=1&requests=20&bench=1&faults=1500:${fault}:leader,2200:heal`, 'raft');
+  const longest = (fromMs: number, toMs: number) => {
+    const sent = slow.recording.requests?.filter(({ sentMs }) => sentMs >= fromMs && sentMs < toMs) ?? [];
+    return Math.max(...sent.map(({ sentMs, endedMs }) => (endedMs ?? Infinity) - sentMs));
+  };
+  expect(longest(1500, 2100)).toBeGreaterThan(90);
+  expect(longest(1500, 2100)).toBeLessThan(120);
+  expect(longest(2300, 2900)).toBeLessThan(15);
+  expect(slow.elections(1500)).toEqual([]);
+});

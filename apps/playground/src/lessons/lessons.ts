@@ -54,7 +54,7 @@ const election: Lesson = {
       text: 'In ZAB each member votes for itself, and then for any better candidate. With equal histories the highest id wins, here n4.',
     },
     {
-      atMs: 1565,
+      atMs: 1560,
       text: 'In Raft all four ask whether they could win (pre-vote), but only n5 raises the term and requests votes. In Multi-Paxos n5 collects promises for a higher ballot, its counterpart of a term.',
     },
     {

@@ -2,7 +2,7 @@ import type { MemberRequest } from '@quorate/replica';
 import { peerUrl } from '@quorate/simulator';
 import type { SimMember, SimulationContext } from '@quorate/simulator';
 import { commandOf } from './checksum-service.ts';
-import { burst, lossShare, slowSyncMs, throttledRate } from './scenario.ts';
+import { burst, cpuLimit, lateMs, lossShare, slowSyncMs, throttledRate } from './scenario.ts';
 import type { Fault, FaultName } from './scenario.ts';
 
 /** Applies the faults of a scenario to one cluster, and reports what each of them did there. */
@@ -14,6 +14,9 @@ export class Operator {
   /** The voters at the first fault that found a leader, with the leader first. */
   private roles: readonly SimMember[] | undefined;
   private burstWrites = 0;
+  /** The next stop of each member that has a CPU limit. */
+  private readonly stops = new Map<SimMember, { cancel(): void }>();
+  private readonly late = new Set<number>();
 
   constructor(scene: SimulationContext, report: (text: string) => void) {
     this.scene = scene;
@@ -66,6 +69,9 @@ export class Operator {
     world.network.heal();
     world.network.widen(plan.network.bandwidth);
     delete faults.retransmit;
+    for (const stop of this.stops.values()) stop.cancel();
+    this.late.clear();
+    this.delayPackets();
     for (const { medium, process } of cluster.members) {
       medium.faults.sync.ms = plan.disk.syncMs;
       process?.release();
@@ -79,6 +85,15 @@ export class Operator {
     if (name === 'slow-disk') {
       member.medium.faults.sync.ms = slowSyncMs;
       return `Slowed the disk of ${nameOf(member)}`;
+    }
+    if (name === 'limit-cpu') {
+      this.limitCpu(member);
+      return `Limited the CPU of ${nameOf(member)}`;
+    }
+    if (name === 'delay-packets') {
+      this.late.add(member.id);
+      this.delayPackets();
+      return `Delayed the packets of ${nameOf(member)} by ${lateMs} ms`;
     }
     if (name === 'restart') {
       supervisor.retire(member);
@@ -94,6 +109,27 @@ export class Operator {
     if (name === 'kill') supervisor.retire(member);
     else member.process?.hold(Number.POSITIVE_INFINITY);
     return `${name === 'kill' ? 'Killed' : 'Froze'} ${nameOf(member)}`;
+  }
+
+  /** The limit belongs to the machine, so it also holds after a restart. */
+  private limitCpu(member: SimMember): void {
+    const { time } = this.scene.world;
+    const resumeMs = time.nowMs + cpuLimit.stoppedMs;
+    member.process?.hold(resumeMs);
+    this.stops.get(member)?.cancel();
+    this.stops.set(
+      member,
+      time.at(resumeMs + cpuLimit.runningMs, () => this.limitCpu(member)),
+    );
+  }
+
+  /** Gives the network the distances of the plan, and adds the delay of the late members. */
+  private delayPackets(): void {
+    const { world, cluster, plan } = this.scene;
+    const distancesMs = cluster.members.map(({ id }, from) =>
+      cluster.members.map((_, to) => (plan.distancesMs?.[from]?.[to] ?? 0) + (this.late.has(id) ? lateMs : 0)),
+    );
+    Object.assign(world.network.setup, { distancesMs });
   }
 
   private burst(): string {

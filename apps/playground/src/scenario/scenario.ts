@@ -43,6 +43,15 @@ export const machines = 9;
 /** The least time that a sync takes on a slow disk. */
 export const slowSyncMs = 250;
 
+/**
+ * A process under a CPU limit is stopped for nine tenths of the time. A period of exactly 100 ms would meet every request of a round rate
+ * at the same point, so that the seed alone would decide the latency.
+ */
+export const cpuLimit: { readonly stoppedMs: number; readonly runningMs: number } = { stoppedMs: 93, runningMs: 10 };
+
+/** The additional delay of a member whose packets are late. */
+export const lateMs = 100;
+
 /** The share of frames that TCP has to send again on a lossy network. */
 export const lossShare = 0.02;
 
@@ -73,7 +82,9 @@ export type FaultName =
   | 'stop'
   | 'lose-packets'
   | 'throttle'
-  | 'burst';
+  | 'burst'
+  | 'limit-cpu'
+  | 'delay-packets';
 
 /** For each fault, its label and the least and most members that it names. */
 export const faultTable: Readonly<Record<FaultName, { readonly label: string; readonly min: number; readonly max: number }>> = {
@@ -84,6 +95,8 @@ export const faultTable: Readonly<Record<FaultName, { readonly label: string; re
   'cut-one-way': { label: 'Cut a link one way', min: 2, max: 2 },
   partition: { label: 'Partition', min: 1, max: machines - 1 },
   'slow-disk': { label: 'Slow a disk', min: 1, max: 1 },
+  'limit-cpu': { label: 'Limit a CPU', min: 1, max: 1 },
+  'delay-packets': { label: 'Delay packets', min: 1, max: 1 },
   heal: { label: 'Heal', min: 0, max: 0 },
   add: { label: 'Add a member', min: 0, max: 0 },
   remove: { label: 'Remove a member', min: 1, max: 1 },

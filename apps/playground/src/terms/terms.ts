@@ -54,6 +54,8 @@ const replicaMessages: Readonly<Record<string, readonly [name: string, meaning: 
   lives: ['Incarnations', 'Lists the starts of each member that the sender knows, so that a stale data directory is noticed.'],
   'lives-agreed': ['Handshake', 'Completes the handshake of a new connection.'],
   forward: ['Forward', 'Passes commands that a client sent to this member on to the leader.'],
+  'progress-asked': ['Probe', 'Measures the round trip to a member, and asks how it is doing.'],
+  progress: ['Probe answer', 'Tells how far the sender has come, and how slow its disk, event loop and links are.'],
   'state-hash': ['State hash', 'Lets the members compare their states.'],
   'snapshot-read': ['Snapshot request', 'Asks for a part of a snapshot.'],
   'snapshot-chunk': ['Snapshot chunk', 'Carries a part of a snapshot.'],

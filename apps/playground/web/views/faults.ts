@@ -1,7 +1,7 @@
 import { html, nothing } from 'lit-html';
 import type { TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
-import { burst, faultTable, lossShare, slowSyncMs, throttledRate } from '../../src/scenario/scenario.ts';
+import { burst, cpuLimit, faultTable, lateMs, lossShare, slowSyncMs, throttledRate } from '../../src/scenario/scenario.ts';
 import type { FaultName, Scenario } from '../../src/scenario/scenario.ts';
 import type { Player } from '../player/player.ts';
 import { timeText } from './format.ts';
@@ -14,7 +14,9 @@ const effects: Readonly<Record<FaultName, string>> = {
   'cut-one-way': 'Messages from the first to the second do not pass until you heal.',
   partition: 'These lose the others until you heal. The client reaches all.',
   'slow-disk': `Each sync takes over ${slowSyncMs} ms until you heal.`,
-  heal: 'Ends all cuts, partitions, freezes, slow disks, lost packets and throttling.',
+  'limit-cpu': `It runs for ${cpuLimit.runningMs} ms and is stopped for ${cpuLimit.stoppedMs} ms, in turn, until you heal.`,
+  'delay-packets': `All that it sends to other members is ${lateMs} ms late until you heal.`,
+  heal: 'Ends all cuts, partitions, freezes, slow disks, CPU limits, late or lost packets, and throttling.',
   add: 'A new member catches up and becomes a voter.',
   remove: 'It leaves the configuration and stops.',
   stop: 'A leader hands over first. It stays down until you restart it.',
