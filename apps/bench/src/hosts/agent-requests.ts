@@ -16,7 +16,7 @@ export interface Agent {
   run(member: { id: number; options: ChildOptions }): Promise<never>;
   /** Passes a request on to the member `id`. Returns nothing if that has ended. */
   ask(request: Request): Promise<{ answer: unknown; logSuffix: string } | undefined>;
-  signal(to: { id: number; signal: 'SIGKILL' | 'SIGSTOP' }): Promise<number> | number;
+  signal(to: { id: number; signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT' }): Promise<number> | number;
   close(id: number): Promise<void> | undefined;
   remove(directory: string): Promise<void>;
   clock(): number;

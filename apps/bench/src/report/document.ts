@@ -103,6 +103,8 @@ export interface HeatMap {
 export interface HeatCell {
   readonly text: string;
   readonly detail: string;
+  /** Further figures by their names, which only some rows have. */
+  readonly more?: Readonly<Record<string, string>>;
   readonly level: number;
   /** The run in the playground. */
   readonly url: string;
@@ -112,7 +114,7 @@ export interface HeatCell {
   readonly run?: Omit<Section, 'brief'> | undefined;
 }
 
-/** Converts a heat map into a table, with shades in place of colors. */
+/** Converts a heat map into a table, with shades in place of colors. Further figures get lines of their own, to keep it narrow. */
 export function heatTable({ question, columns: names, rows }: HeatMap): Table {
   const textOf = (cell: HeatCell | undefined): string =>
     cell === undefined
@@ -122,7 +124,11 @@ export function heatTable({ question, columns: names, rows }: HeatMap): Table {
     kind: 'table',
     caption: question,
     columns: [{ name: 'fault', align: 'left' }, ...names.map((name) => ({ name, align: 'right' as const }))],
-    rows: rows.map(({ label, cells }) => ({ cells: [label, ...cells.map(textOf)] })),
+    rows: rows.flatMap(({ label, cells }) => {
+      const further = [...new Set(cells.flatMap((cell) => Object.keys(cell?.more ?? {})))];
+      const lines = further.map((name) => ({ cells: [`… ${name}`, ...cells.map((cell) => cell?.more?.[name] ?? '')] }));
+      return [{ cells: [label, ...cells.map(textOf)] }, ...lines];
+    }),
   };
 }
 

@@ -50,9 +50,7 @@ test('every difference between the built-in cores has a note, and every note a d
 });
 
 test('the headline names no winner for a rare partition', () => {
-  expect(text).toContain(
-    'They differ only in partial network partitions. * For ordinary use, take Raft or Multi-Paxos or ZAB: no system does better outside',
-  );
+  expect(text).toContain('For ordinary use, take Raft or Multi-Paxos: no system does better outside partial partitions.');
   expect(text).toContain('take Multi-Paxos: no other system does better under any of these faults.');
   expect(text).toContain(
     'Only a stale follower reaches a quorum (5 members): writes stop with Raft and ZAB, because of the protocol.',
@@ -77,6 +75,14 @@ test('every run of a killed leader differs from a run without a fault', () => {
 test('the cost of a slow disk at the leader is ascribed to the replica', () => {
   for (const ms of pausesOf(all, 'slow-leader-disk')) expect(ms).toBeGreaterThan(250);
   expect(rowOf(all, 'slow-leader-disk', 5).text).toContain('this implementation');
+});
+
+test.each(['slow-leader-disk', 'throttled-leader', 'late-leader'])('%s is healed under every protocol', (fault) => {
+  for (const { runs } of [3, 5].flatMap((size) => rowOf(all, fault, size).cells))
+    for (const { medianMs, healMs } of runs) {
+      expect(medianMs).toBeGreaterThan(30);
+      expect(healMs ?? Infinity).toBeLessThan(9000);
+    }
 });
 
 const failovers = smallFailovers(1);

@@ -90,8 +90,8 @@ export class RequestChild<Table extends RequestTable<Table>> implements Closable
     return this.ask(what, args).finally(cancel);
   }
 
-  /** Kills or pauses the process, and returns when, in milliseconds since the Unix epoch. A paused process does not count as hung. */
-  signal(signal: 'SIGKILL' | 'SIGSTOP'): Promise<number> {
+  /** Kills, pauses or resumes the process, and returns when, in milliseconds since the Unix epoch. A paused process does not count as hung. */
+  signal(signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Promise<number> {
     const atMs = performance.timeOrigin + performance.now();
     this.#isPaused = signal === 'SIGSTOP';
     this.#child.kill(signal);

@@ -41,9 +41,16 @@ export const notes: readonly Note[] = [
   {
     fault: 'leader-deaf',
     members: [3, 5],
-    behind: ['raft', 'zab'],
+    behind: ['zab'],
     kind: 'this implementation',
-    text: 'Our leaders of Raft and ZAB check their quorum only twice per election timeout, and on equal terms ZAB has the longest timeout.',
+    text: 'Our leader of ZAB checks its quorum only twice per election timeout, and on equal terms it has the longest timeout.',
+  },
+  {
+    fault: 'late-leader',
+    members: [3, 5],
+    behind: ['zab'],
+    kind: 'this implementation',
+    text: 'Our leader of ZAB hands over in two steps, first to its successor and then to the other followers, and both messages are late.',
   },
 ];
 

@@ -7,6 +7,7 @@ import type { FaultCell, FaultFigures, FaultRow, Timeline } from '../result/faul
 import type { AnswerSource } from './answer-source.ts';
 import { faultCases, slotIn } from './cases.ts';
 import { faultNetwork } from './fault-network.ts';
+import { healingNote, healText, healTimes, latencyText } from './slow-members.ts';
 
 /** Below this share of a fault's time, writes have in effect stopped. */
 export const stoppedShare = 0.1;
@@ -35,6 +36,7 @@ export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
   const port = /^http:\/\/(?:127\.0\.0\.1|localhost):(\d+)\/?$/u.exec(playground)?.[1];
   const command = `npx quorate-sim view --port ${port}${config === undefined ? '' : ` --config ${config}`}`;
   const note = `Each cell has the share of the fault’s time outside of pauses above ${exactMs(outageMs)}, and the longest pause${isOwnLoad ? `, the throughput at ${rate(offered)} offered, and the latency` : ''}: medians of ${counted(seeds, 'seed')} in virtual time. Darker is worse. ▼ marks a system that another beats. On the page, a cell opens its median run.`;
+  const hasSlowMember = faults.some(({ cells }) => cells.some(({ runs }) => latencyText(runs) !== ''));
   return sizesOf(study).map((size, position) => ({
     kind: 'heat-map',
     question: `${workload === undefined ? 'Do writes' : `Does ${workload}`} go on under faults, with ${size} members${faults[0]?.leader === undefined ? '' : ` led from ${faults[0].leader}`}?`,
@@ -46,18 +48,27 @@ export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
         network: faultNetwork(row.name, size),
         cells: systems.map(({ name }, column) => cellOf(row, name, column)),
       })),
-    note: position === 0 ? note : '',
+    note: position === 0 ? `${note}${hasSlowMember ? ` ${healingNote}` : ''}` : '',
     linkNote: `The playground has only small writes, at most 20 per second, and no matrix.${port === undefined ? '' : ` Start it with: ${command}`}`,
   }));
 }
 
-function heatFigures(cell: FaultCell, isOwnLoad: boolean): Pick<HeatCell, 'text' | 'detail' | 'level'> {
+function heatFigures(cell: FaultCell, isOwnLoad: boolean): Pick<HeatCell, 'text' | 'detail' | 'more' | 'level'> {
   const [share, pauseMs] = [medianOf(cell, 'availability'), medianOf(cell, 'pauseMs')];
-  const level = [pauseMs > 100, share < 1, share < 0.75, share < stoppedShare].filter(Boolean).length;
+  // A slow leader stops no write, so the share alone would paint it as harmless.
+  const healMs = healTimes(cell.runs)[cell.runs.length >> 1];
+  const level = [
+    pauseMs > 100 || healMs !== undefined,
+    share < 1 || healMs === Infinity,
+    share < 0.75,
+    share < stoppedShare,
+  ].filter(Boolean).length;
   // A share is not rounded up to 100 %.
   const text = percentage(share < 1 ? Math.min(Math.round(share * 100), 99) / 100 : 1);
   const served = isOwnLoad ? `, ${rate(medianOf(cell, 'operationsPerSecond'))}, p99 ${duration(medianOf(cell, 'p99Ms'))}` : '';
-  return { text, detail: duration(pauseMs) + served, level };
+  const slowness = Object.entries({ 'median latency': latencyText(cell.runs), 'time to heal': healText(cell.runs) });
+  const more = Object.fromEntries(slowness.filter(([, value]) => value !== ''));
+  return { text, detail: duration(pauseMs) + served, more, level };
 }
 
 function timelineBlocks({ events, slowestMs, stepMs }: Timeline, label: string, slot: number): readonly Block[] {

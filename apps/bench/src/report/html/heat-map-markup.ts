@@ -34,8 +34,9 @@ export function heatMapMarkup({ question, columns, rows, note, linkNote }: HeatM
 
 function cellMarkup(cell: HeatCell | undefined): string {
   if (cell === undefined) return '<td><span>not run</span></td>';
-  const { text, detail, level, url, behind, run } = cell;
-  const content = `<b>${escaped(text)}</b> <small>${escaped(detail)}</small>${behind === undefined ? '' : `<em>▼ ${escaped(behind)}</em>`}`;
+  const { text, detail, more = {}, level, url, behind, run } = cell;
+  const further = Object.entries(more).map(([name, value]) => ` <small>${escaped(`${name}: ${value}`)}</small>`);
+  const content = `<b>${escaped(text)}</b> <small>${escaped(detail)}</small>${further.join('')}${behind === undefined ? '' : `<em>▼ ${escaped(behind)}</em>`}`;
   // Results of earlier releases have only the link to the playground.
   const link = run ? `href="#${escaped(run.id)}" id="${escaped(run.id)}-cell"` : isWeb(url) && `href="${escaped(url)}"`;
   return `<td class="h${level}">${link === false ? `<span>${content}</span>` : `<a ${link}>${content}</a>`}</td>`;

@@ -86,7 +86,7 @@ export interface FaultCell {
 }
 
 /** The figures of one run of real processes. */
-export interface RealFigures extends Pick<FaultFigures, 'availability' | 'pauseMs' | 'elections'> {
+export interface RealFigures extends Pick<FaultFigures, 'availability' | 'pauseMs' | 'elections'>, SlownessFigures {
   readonly transport: string;
 }
 
@@ -99,8 +99,16 @@ export interface Timeline {
   readonly stepMs: number;
 }
 
-/** The figures of one seed. All but `availability` and `operationsPerSecond` include the recovery after the fault. */
-export interface FaultFigures {
+/** The figures of a fault that makes a member slow. Other faults, and results of earlier releases, lack them. */
+export interface SlownessFigures {
+  /** The median latency of the operations that were sent while the member was slow, and before the healing. */
+  readonly medianMs?: number;
+  /** Present if the leader was slowed: the time until another member was ready to lead for good, or null if none was during the fault. */
+  readonly healMs?: number | null;
+}
+
+/** The figures of one seed. `pauseMs`, `p99Ms`, `elections` and `bytes` include the recovery after the fault. */
+export interface FaultFigures extends SlownessFigures {
   readonly seed: number;
   /** The share of the fault's time outside of pauses above {@link outageMs}. */
   readonly availability: number;

@@ -1,4 +1,5 @@
 import { medianInterval } from '../../measure/statistics/median-interval.ts';
+import { healText, latencyText } from '../answer/slow-members.ts';
 import type { Block, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { byteSize, counted, duration, exactMs, interval, percentage, plain } from '../format.ts';
@@ -14,6 +15,7 @@ export function faultFiguresSection({ settings, systems, faults }: FaultStudy): 
       ? `A message takes ${exactMs(delayMs)} and a tenth more on average`
       : `The members are in ${[...placements].join('; ')}`;
   const bounds = medianInterval(Array.from({ length: seeds }, () => 0)).kind === 'range' ? 'range' : '95 % interval';
+  const hasSlowMember = faults.some(({ cells }) => cells.some(({ runs }) => latencyText(runs) !== ''));
   const rows = faults.flatMap(({ label, cells, members = settings.members }) =>
     systems.map(({ name }) => {
       const cell = cells.find(({ system }) => system === name);
@@ -22,7 +24,7 @@ export function faultFiguresSection({ settings, systems, faults }: FaultStudy): 
           label,
           `${members}`,
           name,
-          ...(cell === undefined ? ['not run: its core declares that it cannot'] : figuresOf(cell)),
+          ...(cell === undefined ? ['not run: its core declares that it cannot'] : figuresOf(cell, hasSlowMember)),
         ],
       };
     }),
@@ -32,7 +34,7 @@ export function faultFiguresSection({ settings, systems, faults }: FaultStudy): 
       `The members run their production code in a simulator. ${network}. A sync takes 2 to 4 ms, and the heartbeat interval is ${exactMs(heartbeatMs)}. Each system gets the same ${counted(seeds, 'seed')}, from ${seed} on.`,
     ),
     prose(
-      `An ideal client sends ${rate} ${workload === undefined ? 'small writes' : `operations of ${workload}`} per second straight to the newest leader, and a write at each step of the fault. A real client adds its own timeouts. With T = ${duration(Math.max(1000, electionTimeoutMs))}, a fault lasts 10 T. All figures but the first two include the 3 T after it.`,
+      `An ideal client sends ${rate} ${workload === undefined ? 'small writes' : `operations of ${workload}`} per second straight to the newest leader, and a write at each step of the fault. A real client adds its own timeouts. With T = ${duration(Math.max(1000, electionTimeoutMs))}, a fault lasts 10 T. The longest pause, the p99, the elections and the bytes include the 3 T after it.`,
     ),
     {
       kind: 'table',
@@ -47,6 +49,7 @@ export function faultFiguresSection({ settings, systems, faults }: FaultStudy): 
         '>p99',
         '>elections',
         '>bytes',
+        ...(hasSlowMember ? ['>median latency', '>time to heal'] : []),
       ),
       keys: 3,
       rows,
@@ -56,7 +59,8 @@ export function faultFiguresSection({ settings, systems, faults }: FaultStudy): 
   return { id: 'under-faults', heading: 'Under faults', brief: false, blocks };
 }
 
-function figuresOf({ runs }: FaultCell): readonly string[] {
+/** A time to heal has bounds only if every run healed. */
+function figuresOf({ runs }: FaultCell, hasSlowMember: boolean): readonly string[] {
   const shown = (figure: keyof FaultFigures, text: (value: number) => string): string => {
     const { median, low, high } = medianInterval(runs.flatMap((run) => run[figure] ?? []));
     if (Number.isNaN(median)) return '';
@@ -69,5 +73,8 @@ function figuresOf({ runs }: FaultCell): readonly string[] {
     shown('p99Ms', duration),
     shown('elections', (count) => plain(count, 1)),
     shown('bytes', byteSize),
+    ...(hasSlowMember
+      ? [shown('medianMs', duration), runs.some(({ healMs }) => healMs === null) ? healText(runs) : shown('healMs', duration)]
+      : []),
   ];
 }

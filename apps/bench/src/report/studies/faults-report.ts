@@ -1,4 +1,5 @@
 import { answerSection } from '../answer/answer-section.ts';
+import { slownessColumns } from '../answer/slow-members.ts';
 import { listed } from '../format.ts';
 import type { FaultStudy } from '../result/fault-study.ts';
 import { faultFiguresSection } from '../sections/fault-figures.ts';
@@ -22,8 +23,13 @@ export const faultsReport: StudyReport<FaultStudy> = {
   },
   rows: ({ faults, settings }) =>
     faults.flatMap(({ name, cells, members = settings.members }) =>
-      cells.flatMap(({ system, runs, real }) =>
-        runs.map((run) => ({ system, fault: name, ...run, members, ...realColumns(real) })),
+      cells.flatMap(({ system, runs, real = [] }) =>
+        runs.map((run) => {
+          // The figures of slowness go last, so that the other columns are in the same places with and without them.
+          const { medianMs: _medianMs, healMs: _healMs, ...figures } = run;
+          const slowness = Object.fromEntries([run, ...real].flatMap((one) => Object.entries(slownessColumns(one))));
+          return { system, fault: name, ...figures, members, ...realColumns(real), ...slowness };
+        }),
       ),
     ),
 };

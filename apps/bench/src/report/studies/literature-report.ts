@@ -12,7 +12,7 @@ import type { StudyReport } from './study-report.ts';
 export const literatureReport: StudyReport<LiteratureFindings> = {
   document: ({ seed, crashes, partitions }) => ({
     title: 'Published experiments, repeated',
-    subtitle: `Virtual time; seeds from ${seed}`,
+    subtitle: `Virtual time; seeds from ${seed}; without the runtime’s replacement of slow leaders`,
     sections: [
       ...(crashes.length > 0 ? [literatureCrashesSection(crashes)] : []),
       ...(partitions.length > 0 ? [partitionSection(partitions)] : []),

@@ -108,6 +108,16 @@ export const faultCases: Readonly<Record<string, FaultCase>> = {
     text: 'Each sync takes over 250 ms.',
     steps: () => [[0, 'slow-disk', first]],
   },
+  'throttled-leader': {
+    label: 'The leader is throttled',
+    text: 'As under a CPU limit, it is stopped for nine tenths of the time: it runs for 10 ms in every 103 ms.',
+    steps: () => [[0, 'limit-cpu', leader]],
+  },
+  'late-leader': {
+    label: 'The leader’s packets are late',
+    text: 'All that it sends to other members takes 100 ms longer.',
+    steps: () => [[0, 'delay-packets', leader]],
+  },
   'leader-pauses': {
     label: 'The leader pauses',
     text: 'Whichever member leads is frozen for 1.3 T in every 2.5 T.',

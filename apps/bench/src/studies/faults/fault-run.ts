@@ -19,6 +19,8 @@ import { rounded, runExperiment } from '../virtual/experiment.ts';
 import type { Experiment, ExperimentSetup } from '../virtual/experiment.ts';
 import { faultUnits, recoveryUnits } from './fault-cases.ts';
 import type { Step } from './fault-cases.ts';
+import { slownessFigures, slowsMember } from './slowness.ts';
+import type { Takeover } from './slowness.ts';
 import { slowestByTime, writeFigures } from './write-figures.ts';
 import type { Sent } from './write-figures.ts';
 
@@ -53,11 +55,15 @@ export interface FaultRun {
 
 interface Begun extends Pick<FaultRun, 'scenario' | 'fromMs'>, Pick<Timeline, 'events'> {
   readonly sent: readonly Sent[];
+  readonly takeovers: readonly Takeover[];
 }
+
+/** Members compare a link with its own past, which they have had no time to measure if the election timeout is short. */
+const healthyMs = 2000;
 
 /** Watches a system during a fault of `faultUnits` times `unitMs`, and during its recovery. Throws a `Fault`. */
 export function runFault(setup: ExperimentSetup, script: FaultScript, unitMs: number): FaultRun {
-  return underFault(setup, script, (experiment, { scenario, fromMs, sent, events }) => {
+  return underFault(setup, script, (experiment, { scenario, fromMs, sent, events, takeovers }) => {
     const { counters } = experiment.context.world.network;
     const before = { bytes: counters.bytes, leaders: experiment.leaders.length };
     const seconds = Math.ceil((fromMs + (faultUnits + recoveryUnits) * unitMs) / 1000);
@@ -67,7 +73,12 @@ export function runFault(setup: ExperimentSetup, script: FaultScript, unitMs: nu
     const counts = { elections: experiment.leaders.length - before.leaders, bytes: counters.bytes - before.bytes };
     const stepMs = unitMs / 4;
     return {
-      figures: { seed: setup.seed, ...writeFigures(sent, times), ...counts },
+      figures: {
+        seed: setup.seed,
+        ...writeFigures(sent, times),
+        ...counts,
+        ...slownessFigures(script.steps, sent, takeovers, times),
+      },
       timeline: { seed: setup.seed, events, stepMs, slowestMs: slowestByTime(sent, times, stepMs) },
       scenario: { ...scenario, seconds },
       fromMs,
@@ -110,7 +121,8 @@ function underFault<Result>(
       if (load !== undefined) experiment.send(first, load.prepare(), load.answered);
       const isPlaced = leader === undefined || experiment.lead(cluster.member(leader + 1));
       // A fault that found no leader would spare the system.
-      experiment.settle(Math.max(0, 3 * timeout + 10 * delay - experiment.nowMs));
+      const earliestMs = Math.max(3 * timeout + 10 * delay, steps.some(slowsMember) ? healthyMs : 0);
+      const settled = experiment.settle(Math.max(0, earliestMs - experiment.nowMs));
       // The fault strikes at a random point between two heartbeats, and between two requests.
       const fromMs = Math.round(experiment.nowMs + 200 + createRandomSource(seed).draw(0, 1) * Math.max(100, heartbeat));
       const faults = steps.map(([atMs, name, ...targets]) => ({ atMs: fromMs + Math.round(atMs), name, targets }));
@@ -120,8 +132,12 @@ function underFault<Result>(
       for (const fault of faults) world.time.at(fault.atMs, () => operator.apply(fault));
       scheduleProbes(context, client, faults, () => send(true));
       experiment.advance(fromMs - 1 - experiment.nowMs);
-      experiment.onLeader = ({ id }) => report(`n${id} is ready to lead`);
-      return watch(experiment, { scenario: { ...scenario, faults }, fromMs, sent, events });
+      const takeovers = [{ atMs: 0, member: (cluster.leader ?? settled).id }];
+      experiment.onLeader = ({ id }) => {
+        takeovers.push({ atMs: experiment.nowMs, member: id });
+        report(`n${id} is ready to lead`);
+      };
+      return watch(experiment, { scenario: { ...scenario, faults }, fromMs, sent, events, takeovers });
     },
   );
 }

@@ -27,7 +27,7 @@ const faultLimits: Readonly<Record<'members' | 'election-timeout' | 'heartbeat-i
 export const faultsStudy: VirtualStudy<FaultStudy> = {
   format: faultStudyFormat,
   subcommand: {
-    description: 'compares systems under partitions, loss, slow disks and restarts, in virtual time',
+    description: 'compares systems under partitions, loss, slow members and restarts, in virtual time',
     flags: [
       {
         name: 'faults',
@@ -71,11 +71,16 @@ export const faultsStudy: VirtualStudy<FaultStudy> = {
         placeholder: 'URL',
         help: 'the playground that the runs of the report link to',
       },
-      list('real', socketTransports, 'also run the network faults on real processes, over these transports', ''),
+      list(
+        'real',
+        socketTransports,
+        'also run the faults of links and slow members on real processes, over these transports',
+        '',
+      ),
       ...studyFlags,
     ],
     notes: [
-      'The report has a heat map, and says where the systems differ, and why. The default run takes about seven minutes of CPU time.',
+      'The report has a heat map, and says where the systems differ, and why. The default run takes about eight minutes of CPU time.',
       'Ctrl-C reports the cells that are complete.',
       'Exit codes: 0 success, 1 a system is faulty, 64 usage, 65 invalid config, 70 internal error, 74 file error, 130 interrupted.',
       '',

@@ -18,7 +18,7 @@ type Times = Readonly<Record<'fromMs' | 'toMs' | 'endMs', number>>;
 export function writeFigures(
   sent: readonly Sent[],
   { fromMs, toMs, endMs }: Times,
-): Omit<FaultFigures, 'seed' | 'elections' | 'bytes'> {
+): Pick<FaultFigures, 'availability' | 'pauseMs' | 'p99Ms' | 'operationsPerSecond'> {
   const all = sent.map((one) => ({ ...one, endedMs: one.endedMs ?? endMs })).filter(({ endedMs }) => endedMs >= fromMs);
   // Reads that go on must not hide that writes have stopped.
   const writes = all.filter(({ isRead }) => isRead !== true);

@@ -6,7 +6,7 @@ import { crashTimes } from '../../report/studies/literature-result.ts';
 import type { Crash, CrashSetting } from '../../report/studies/literature-result.ts';
 import type { Times } from '../simulated/variants.ts';
 import { putOf, rounded, runExperiment } from '../virtual/experiment.ts';
-import type { Experiment } from '../virtual/experiment.ts';
+import type { Experiment, ExperimentSetup } from '../virtual/experiment.ts';
 import type { SimulatedParts } from '../virtual/simulated-parts.ts';
 import { ignoring } from './plain-protocols.ts';
 
@@ -31,9 +31,10 @@ export function crashLeader({ of }: SimulatedParts, setting: CrashSetting, seed:
   let crashed = 0;
   const isLost = (input: CoreInput<never>, self: number): boolean =>
     input.type === 'message' && input.entries.length > 0 && lagging.has(self) && (crashed === 0 || input.from === crashed);
-  const parts: SimulatedParts['of'] = (context) => {
+  // The paper's servers do not replace a slow leader.
+  const parts: ExperimentSetup['parts'] = (context) => {
     const own = of(context);
-    return { ...own, core: ignoring(own.core, isLost) };
+    return { ...own, core: ignoring(own.core, isLost), keepSlowLeader: true };
   };
   // With these shares, the slowest of four round trips takes the broadcast time on average.
   const network = { delayMs: 0.47 * broadcastMs, jitterMs: 0.017 * broadcastMs };

@@ -4,7 +4,7 @@ import { Fault } from '../../measure/faults.ts';
 import { partitionLength, partitionTimers } from '../../report/studies/literature-result.ts';
 import type { PartitionName, PartitionRun } from '../../report/studies/literature-result.ts';
 import { putOf, rounded, runExperiment } from '../virtual/experiment.ts';
-import type { Experiment } from '../virtual/experiment.ts';
+import type { Experiment, ExperimentSetup } from '../virtual/experiment.ts';
 import type { SimulatedParts } from '../virtual/simulated-parts.ts';
 
 /** Returns the size of the cluster in a scenario. */
@@ -17,8 +17,9 @@ export function partitionCluster({ of, core }: SimulatedParts, partition: Partit
   const { heartbeatMs } = partitionTimers;
   const { electionTimeoutMs = partitionTimers.electionTimeoutMs } = core;
   const lengthMs = partitionLength.timeouts * electionTimeoutMs;
-  const setup = {
-    parts: of,
+  const setup: ExperimentSetup = {
+    // The paper's servers do not replace a slow leader.
+    parts: (context) => ({ ...of(context), keepSlowLeader: true }),
     voters: partitionVoters(partition),
     seed,
     electionTimeoutMs,

@@ -52,10 +52,30 @@ export function measureCommitCost(variant: Variant, voters: number, seed = 1, lo
 
 type Cost = Readonly<Record<'messages' | 'bytes' | 'syncs', number>> & { readonly byKind: CommitCost['messages'] };
 
+/** Members probe each other every second, whatever the load. How many probes fall into a measurement is chance, and no cost of a command. */
+function countProbeBytes({ context: { cluster, world } }: Experiment): () => number {
+  let [sum, frameBytes] = [0, 0];
+  cluster.watchMessages(({ content }) => {
+    const { kind } = Object(content.message) as { readonly kind?: unknown };
+    if (content.type !== 'core' && (kind === 'progress-asked' || kind === 'progress')) sum += frameBytes;
+    return () => undefined;
+  });
+  const { tap } = world.network;
+  world.network.tap = {
+    sent(from, to, frame, ...rest) {
+      frameBytes = frame.length;
+      tap?.sent(from, to, frame, ...rest);
+    },
+    received: () => undefined,
+  };
+  return () => sum;
+}
+
 /** Counts the traffic and the syncs of all members from now on. The returned function divides them by a number of operations. */
 export function countCost(experiment: Experiment): (operations: number) => Cost {
   const { counters } = experiment.context.world.network;
   const bytesBefore = counters.bytes;
+  const probeBytes = countProbeBytes(experiment);
   const kinds = new Map<string, number>();
   let [messages, syncs] = [0, 0];
   experiment.watch({
@@ -71,6 +91,6 @@ export function countCost(experiment: Experiment): (operations: number) => Cost 
   return (operations) => {
     const each = (sum: number): number => rounded(sum / operations);
     const byKind = Object.fromEntries([...kinds].map(([kind, sum]) => [kind, each(sum)]));
-    return { byKind, messages: each(messages), bytes: each(counters.bytes - bytesBefore), syncs: each(syncs) };
+    return { byKind, messages: each(messages), bytes: each(counters.bytes - bytesBefore - probeBytes()), syncs: each(syncs) };
   };
 }

@@ -1,11 +1,12 @@
 // The process of one member of `faults --real`.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isFailure } from '@quorate/interface';
-import type { Transport } from '@quorate/interface';
-import { attemptMs, burst, checksumService, commandOf } from '@quorate/playground/internal';
+import type { Disk, Transport } from '@quorate/interface';
+import { attemptMs, burst, checksumService, commandOf, slowSyncMs } from '@quorate/playground/internal';
 import { openMember } from '@quorate/server';
 import type { Member } from '@quorate/server';
 import { loadTransport } from '@quorate/server/service';
+import { fileStorage, nodeDisk } from '@quorate/storage-file';
 import type { System } from '../../../config/bench-config.ts';
 import { createProtocol } from '../../../config/create-parts.ts';
 import { loadSystem } from '../../../config/load-config.ts';
@@ -14,6 +15,7 @@ import type { MemberRequests, MemberStart } from './real-cluster.ts';
 
 let member: Member | undefined;
 let isLeading = false;
+let hasSlowDisk = false;
 let onRole: (() => void) | undefined;
 
 serveRequests<MemberRequests>({
@@ -28,6 +30,7 @@ serveRequests<MemberRequests>({
     while (member?.status().role?.leader === undefined && performance.now() < untilMs) await sleep(5);
   },
   write: (number) => write(commandOf(number)),
+  slowDisk: (isSlow) => void (hasSlowDisk = isSlow),
   burst: () => {
     for (let i = 0; i < burst.writes; i++) void write(new Uint8Array(burst.bytes));
   },
@@ -47,6 +50,7 @@ async function start(plan: MemberStart): Promise<void> {
     name,
     members,
     directory,
+    storage: fileStorage({ directory, disk: slowableDisk() }),
     stateMachine: checksumService.stateMachine(),
     transport: await relayedTransport(plan),
     onFailure: ({ code, text }) => reportFatal(new Error(`${code}: ${text}`)),
@@ -56,6 +60,14 @@ async function start(plan: MemberStart): Promise<void> {
       onRole?.();
     },
   });
+}
+
+/** Returns the real disk, whose syncs end late while `hasSlowDisk` is set. As in virtual time, they do not block the event loop. */
+function slowableDisk(): Disk {
+  const disk = nodeDisk();
+  const sync = disk.sync.bind(disk);
+  disk.sync = (file, done) => sync(file, hasSlowDisk ? (...result) => void setTimeout(done, slowSyncMs, ...result) : done);
+  return disk;
 }
 
 /** All members must list the same URLs, but each dials relays of its own. */

@@ -3,11 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { at } from '@quorate/interface';
+import { cpuLimit } from '@quorate/playground/internal';
 import { removeTemporary } from '@quorate/storage-file/internal';
 import type { SystemDescription } from '../../../config/describe-config.ts';
 import { RequestChild } from '../../../measure/child/request-child.ts';
 import { freePorts } from '../../../systems/processes/free-ports.ts';
 import type { Times } from '../../simulated/variants.ts';
+import type { Takeover } from '../slowness.ts';
 import type { Sent } from '../write-figures.ts';
 import { RelayNetwork } from './relay-network.ts';
 
@@ -38,6 +40,8 @@ export interface MemberRequests {
   findLeader: { readonly plan: number; readonly answer: null };
   /** Returns whether the write with this number succeeded. */
   write: { readonly plan: number; readonly answer: boolean };
+  /** Makes the syncs slow, or with false fast again. */
+  slowDisk: { readonly plan: boolean; readonly answer: null };
   burst: { readonly plan: undefined; readonly answer: null };
 }
 
@@ -52,7 +56,7 @@ export class RealCluster {
   readonly sent: Write[] = [];
   /** The member that last became ready to lead, while it is. */
   leader: number | undefined;
-  elections = 0;
+  readonly takeovers: Takeover[] = [];
   /** Why the run cannot go on. */
   failure: Error | undefined;
   readonly #setup: RealSetup;
@@ -61,6 +65,9 @@ export class RealCluster {
   readonly #running = new Map<number, Child>();
   readonly #children: Child[] = [];
   readonly #spares: Child[] = [];
+  readonly #slowDisks = new Set<number>();
+  /** The timer of the next signal for each member that has a CPU limit. */
+  readonly #limits = new Map<number, NodeJS.Timeout>();
 
   constructor(setup: RealSetup) {
     this.#setup = setup;
@@ -82,6 +89,10 @@ export class RealCluster {
     await Promise.all(ports.map((_, member) => this.start(member)));
   }
 
+  get elections(): number {
+    return this.takeovers.length;
+  }
+
   isUp(member: number): boolean {
     return this.#running.has(member);
   }
@@ -91,11 +102,12 @@ export class RealCluster {
     const child = this.#spares.pop() ?? this.#fork();
     this.#running.set(member, child);
     await this.#use(member, () => child.askWithin(this.#setup.hangMs, 'start', at(this.#plans, member)));
+    if (this.#slowDisks.has(member)) this.slowDisk(member);
     void this.#use(member, async () => {
       while (this.#running.get(member) === child) {
         await child.ask('untilLeading', true);
         this.leader = member;
-        this.elections++;
+        this.takeovers.push({ atMs: performance.now(), member });
         for (const write of this.sent) this.#submit(write);
         await child.ask('untilLeading', false);
         this.#lose(member);
@@ -120,6 +132,35 @@ export class RealCluster {
 
   burst(): void {
     void this.#use(this.leader, (child) => child.ask('burst', undefined));
+  }
+
+  slowDisk(member: number): void {
+    this.#slowDisks.add(member);
+    void this.#use(member, (child) => child.ask('slowDisk', true));
+  }
+
+  /** Stops and resumes the member's process in turn, until `heal`. */
+  limitCpu(member: number, stops = true): void {
+    if (this.failure !== undefined) return;
+    clearTimeout(this.#limits.get(member));
+    void this.#running.get(member)?.signal(stops ? 'SIGSTOP' : 'SIGCONT');
+    const forMs = stops ? cpuLimit.stoppedMs : cpuLimit.runningMs;
+    this.#limits.set(
+      member,
+      setTimeout(() => this.limitCpu(member, !stops), forMs),
+    );
+  }
+
+  /** Ends the faults of the network, the disks and the CPUs. */
+  heal(): void {
+    this.network.heal();
+    for (const member of this.#slowDisks) void this.#use(member, (child) => child.ask('slowDisk', false));
+    for (const [member, timer] of this.#limits) {
+      clearTimeout(timer);
+      void this.#running.get(member)?.signal('SIGCONT');
+    }
+    this.#slowDisks.clear();
+    this.#limits.clear();
   }
 
   async close(): Promise<void> {

@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { throttledRate } from '@quorate/playground/internal';
+import { lateMs, throttledRate } from '@quorate/playground/internal';
 import { Fault } from '../../../measure/faults.ts';
 import type { RealFigures } from '../../../report/result/fault-study.ts';
 import { faultUnits, recoveryUnits } from '../fault-cases.ts';
 import type { Step } from '../fault-cases.ts';
+import { slownessFigures } from '../slowness.ts';
 import { writeFigures } from '../write-figures.ts';
 import type { RealCluster, RealSetup } from './real-cluster.ts';
 
@@ -16,13 +17,16 @@ export interface RealPlan extends RealSetup {
 
 type Action = (cluster: RealCluster, named: readonly number[], all: readonly number[]) => unknown;
 
-/** The steps that real processes can take. A relay sees no packets, so it cannot lose any. */
+/** The steps that real processes can take. A relay sees no packets, so it cannot lose any, and Windows cannot stop a process. */
 export const realActions: Partial<Record<Step[1], Action>> = {
   cut: ({ network }, ends) => network.cut(ends.join('-'), (from, to) => ends.includes(from) && ends.includes(to)),
   'cut-one-way': ({ network }, [a, b]) => network.cut(`${a}>${b}`, (from, to) => from === a && to === b),
   partition: ({ network }, side) => network.cut('partition', (from, to) => side.includes(from) !== side.includes(to)),
   throttle: ({ network }) => (network.bytesPerMs = throttledRate),
-  heal: ({ network }) => network.heal(),
+  'slow-disk': (cluster, named) => named.forEach((member) => cluster.slowDisk(member)),
+  'delay-packets': ({ network }, named) => named.forEach((member) => network.lateMs.set(member, lateMs)),
+  ...(process.platform !== 'win32' && { 'limit-cpu': (cluster, named) => named.forEach((member) => cluster.limitCpu(member)) }),
+  heal: (cluster) => cluster.heal(),
   burst: (cluster) => cluster.burst(),
   kill: (cluster, named) => Promise.all(named.map((member) => cluster.kill(member))),
   async restart(cluster, named, all) {
@@ -63,8 +67,10 @@ export async function runReal(cluster: RealCluster, plan: RealPlan): Promise<Rea
   }
   const toMs = fromMs + faultUnits * unitMs;
   await loadUntil(toMs + recoveryUnits * unitMs);
-  const { availability, pauseMs } = writeFigures(cluster.sent, { fromMs, toMs, endMs: performance.now() });
-  return { transport, availability, pauseMs, elections: cluster.elections - elections };
+  const times = { fromMs, toMs, endMs: performance.now() };
+  const { availability, pauseMs } = writeFigures(cluster.sent, times);
+  const slowness = slownessFigures(steps, cluster.sent, cluster.takeovers.slice(elections - 1), times);
+  return { transport, availability, pauseMs, elections: cluster.elections - elections, ...slowness };
 }
 
 function memberOf(target: string, cluster: RealCluster, roles: readonly number[]): number | undefined {

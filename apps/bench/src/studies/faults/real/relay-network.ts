@@ -14,6 +14,8 @@ const catchUpMs = 20;
 export class RelayNetwork {
   /** The limit for each direction of each connection. */
   bytesPerMs: number = Infinity;
+  /** The additional delay of all that a member sends, by its position. */
+  readonly lateMs: Map<number, number> = new Map();
   readonly #delayMs: number;
   readonly #servers: Server[] = [];
   readonly #sockets = new Set<Socket>();
@@ -45,6 +47,7 @@ export class RelayNetwork {
 
   heal(): void {
     this.bytesPerMs = Infinity;
+    this.lateMs.clear();
     this.#cuts.clear();
     for (const resume of this.#held.splice(0)) resume();
   }
@@ -65,7 +68,7 @@ export class RelayNetwork {
         await new Promise<void>((resume) => void this.#held.push(resume));
         dueMs = machineClock();
       }
-      line.add(machineClock() + this.#delayMs, deliver);
+      line.add(machineClock() + this.#delayMs + (this.lateMs.get(direction[0]) ?? 0), deliver);
     };
     let isIdle = true;
     try {
