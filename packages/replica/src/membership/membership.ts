@@ -5,7 +5,7 @@ import { Leadership } from '../leadership/leadership.ts';
 import { memberName } from './member-name.ts';
 import { MemberStop } from '../member-stop.ts';
 import { PeerSurvey } from '../peers/peer-survey.ts';
-import { probeRound } from '../slowness/probes.ts';
+import { probeRound } from '../slowness/probe-round.ts';
 import { SlowLeader } from '../slowness/slow-leader.ts';
 import { Slowness } from '../slowness/slowness.ts';
 import { decodeVitals, encodeVitals } from '../slowness/vitals.ts';

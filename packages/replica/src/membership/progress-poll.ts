@@ -1,7 +1,7 @@
 import type { Index, MemberId, Progress, ProgressRequest } from '@quorate/interface';
 import { hasQuorum } from '@quorate/interface/internal';
 import { preferredNames } from '../leadership/preference.ts';
-import { probeRound } from '../slowness/probes.ts';
+import { probeRound } from '../slowness/probe-round.ts';
 import type { MembershipParts } from './membership-parts.ts';
 
 /**

@@ -18,6 +18,7 @@ import type { LinkStatus, LinkProblem } from '../replica-status.ts';
 import { isAnsweredBySuccessor } from '../membership/same-address.ts';
 import { advanceEra, attach, linkStatus, newMemberLink } from './member-link.ts';
 import type { LinkListener, MemberLink } from './member-link.ts';
+import { isProbe } from '../slowness/probe-round.ts';
 import { readRefusal } from './refusal-fields.ts';
 
 /** What most components need of the links: who is connected, and a way to send. */
@@ -297,7 +298,6 @@ export class Links<M> {
     }
     this.member.counters.framesIn += 1;
     this.member.counters.memberBytesIn += bytes.length;
-    this.watch.onFrame(state.peer);
     if (this.take(state, bytes)) return;
     this.member.counters.malformed += 1;
     this.end(link, 'E_DECODE: a malformed frame. Upgrade the older member. The link is closed and will reconnect.');
@@ -319,6 +319,7 @@ export class Links<M> {
     if (frame.group > state.era) advanceEra(this.member, state, frame.group);
     const isOfThisEra = frame.group === this.member.protocols.eraNumber && state.isAttached;
     if (frame.type === frameTypes.core) {
+      this.watch.onFrame(peer);
       // A peer's core gets a link only after this member has reached its era.
       if (!isOfThisEra) return frame.group <= this.member.protocols.eraNumber;
       const message = this.member.protocols.codec.decode(frame.head);
@@ -328,6 +329,8 @@ export class Links<M> {
       return true;
     }
     const message = this.member.options.runtimeCodec.decode(frame.head);
+    // A member that has stopped leading still probes, which must not keep its followers waiting for it.
+    if (!isProbe(message)) this.watch.onFrame(peer);
     if (message?.kind !== 'forward') this.member.wakeControl();
     // The sender takes the commands of an era that has ended for void, and sends them again.
     else if (!isOfThisEra) return true;

@@ -1,11 +1,10 @@
 import type { LinkId, MemberId } from '@quorate/interface';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import { saturatedAt } from '../peers/pacing.ts';
+import { probeRound } from './probe-round.ts';
 import { lowerMedian, Mean } from './statistics.ts';
 import type { decodeVitals, Vitals } from './vitals.ts';
 
-/** The round of a poll that is a probe. `ProgressPoll` counts its own rounds from 1. */
-export const probeRound = 0;
 /** A peer that has not answered for this long is silent rather than slow, and what it said last is void. */
 const silentMs = 3000;
 /** A longer round trip becomes the usual one in about a day of periods, because a route may have changed for good. */
