@@ -13,6 +13,8 @@ export class Backlog {
   readonly to: number;
   /** The bytes per millisecond that the link gets at present. */
   rate = 0;
+  /** The size of the frames that have not left yet. */
+  bytes = 0;
   private readonly transmitted: (lane: Lane, frame: Uint8Array) => void;
   private readonly lanes: Record<Lane, Waiting[]> = { control: [], log: [], bulk: [] };
   private readonly socket: Waiting[] = [];
@@ -41,6 +43,7 @@ export class Backlog {
   }
 
   add(lane: Lane, frame: Uint8Array): void {
+    this.bytes += frame.length;
     this.lanes[lane].push({ lane, frame });
     this.fillSocket();
   }
@@ -54,6 +57,7 @@ export class Backlog {
   /** Passes on the first frame, whose last byte has left. */
   finishFrame(): void {
     const { lane, frame } = this.socket.shift() as Waiting;
+    this.bytes -= frame.length;
     this.socketBytes -= frame.length;
     this.carriedBytes = 0;
     this.fillSocket();

@@ -134,9 +134,10 @@ export class Connection {
   }
 
   queuedBytes(side: Side): number {
-    const { queuedBytes, backlog } = this.directionFrom(side);
-    // A real transport cannot see what waits in its socket.
-    return backlog?.isEmpty === false ? Math.max(0, queuedBytes - socketBufferBytes) : queuedBytes;
+    const { queuedBytes, backlog, from, to } = this.directionFrom(side);
+    // A real transport cannot see what waits in its socket, nor the megabytes that travel on a long link.
+    const isHidden = backlog?.isEmpty === false || (queuedBytes > socketBufferBytes && this.network.isNarrow(from, to));
+    return isHidden ? Math.max(0, (backlog?.bytes ?? 0) - socketBufferBytes) : queuedBytes;
   }
 
   private directionFrom(side: Side): Direction {
