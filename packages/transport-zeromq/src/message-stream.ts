@@ -7,9 +7,13 @@ import type { Socket } from './network.ts';
 // The flow control window: the maximum number of unacknowledged bytes. ZeroMQ's own limits count messages of any size, and it
 // does not expose its queue length, so each end acknowledges what it has received. The window bounds the delay of a heartbeat,
 // and the memory used for a peer that does not read.
-const windowBytes = 1_048_576;
+const minWindowBytes = 1_048_576;
+// A long, wide link needs more. The window is sized so that the acknowledgement of a full one takes three times as long as the
+// quickest did, but no longer than `maxWindowMs`. A link that acknowledges within `longMs` keeps the smallest window.
+const maxWindowBytes = 16 * minWindowBytes;
+const [longMs, maxWindowMs] = [20, 1000];
 // Acknowledgements are piggybacked on other messages. After this many unacknowledged bytes, one is sent on its own.
-const acknowledgeBytes = windowBytes / 4;
+const acknowledgeBytes = minWindowBytes / 4;
 // The retry delay when ZeroMQ's queue is full, which happens if it holds a thousand tiny messages for a peer that has stopped
 // reading.
 const retryMs = 5;
@@ -41,6 +45,10 @@ export class MessageStream {
   private peerAcknowledgedTo = 0;
   private receivedTo = 0;
   private acknowledgedTo = 0;
+  private windowBytes = minWindowBytes;
+  /** The last time that the window filled, until its bytes are acknowledged. */
+  private filled: { readonly from: number; readonly bytes: number; readonly atMs: number } | undefined;
+  private shortestMs = Number.POSITIVE_INFINITY;
 
   constructor(host: LinkHost, maxFrameBytes: number) {
     this.host = host;
@@ -85,7 +93,9 @@ export class MessageStream {
   /** Sends the next message, if there are flushed frames or an acknowledgement to send, and room for them. */
   proceed(): void {
     if (this.stopped || this.pending !== undefined) return;
-    const hasRoom = distance(this.peerAcknowledgedTo, this.sentTo) < windowBytes || this.isLast;
+    const bytes = distance(this.peerAcknowledgedTo, this.sentTo);
+    const hasRoom = bytes < this.windowBytes || this.isLast;
+    if (!hasRoom) this.filled ??= { from: this.peerAcknowledgedTo, bytes, atMs: this.host.monotonicMs() };
     const frames = this.isFlushing && hasRoom ? this.next() : none;
     this.isFlushing &&= this.queue.bytes > 0 || this.finalFrame !== undefined;
     // An acknowledgement does not wait for the window: if the windows of both ends were full, nothing else could open them.
@@ -118,8 +128,20 @@ export class MessageStream {
     const newlyAcknowledged = distance(this.peerAcknowledgedTo, head.acknowledged);
     if (newlyAcknowledged > distance(this.peerAcknowledgedTo, this.sentTo)) return aheadError(head.acknowledged, this.sentTo);
     this.peerAcknowledgedTo = head.acknowledged;
+    this.resizeWindow();
     this.receivedTo = (this.receivedTo + message.length) >>> 0;
     return readFrames(message, this.maxFrameBytes, sink);
+  }
+
+  private resizeWindow(): void {
+    const { filled } = this;
+    // The peer does not acknowledge the last bytes until more follow.
+    if (filled === undefined || distance(filled.from, this.peerAcknowledgedTo) <= filled.bytes - acknowledgeBytes) return;
+    this.filled = undefined;
+    const tookMs = this.host.monotonicMs() - filled.atMs;
+    this.shortestMs = Math.min(this.shortestMs, tookMs);
+    const factor = this.shortestMs < longMs ? 0 : Math.min(3 * this.shortestMs, maxWindowMs) / tookMs;
+    this.windowBytes = Math.max(minWindowBytes, Math.min(maxWindowBytes, factor * this.windowBytes));
   }
 
   /** True if only the final frame remains. That frame ignores the window, which would never open if the peer does not read. */

@@ -208,6 +208,46 @@ test('goes on over the wrap of positions at 4 GiB', () => {
   expect(frames).toBe(100);
 });
 
+/** Sends 64 MiB over a link with these properties. Returns the duration, and the most bytes that were unacknowledged. */
+function transfer(roundTripMs: number, bytesPerMs: number): { ms: number; inFlight: number } {
+  const { host } = new FakeNetwork();
+  const [from, to] = [new MessageStream(host, megabyte), new MessageStream(host, megabyte)];
+  let [frames, sent, inFlight] = [0, 0, 0];
+  const connect = (sender: MessageStream, receiver: MessageStream): void => {
+    let idleAtMs = 0;
+    const send = (message: Uint8Array): void => {
+      if (sender === from) inFlight = Math.max(inFlight, ++sent - frames);
+      idleAtMs = Math.max(idleAtMs, host.monotonicMs()) + message.length / bytesPerMs;
+      host.soon(() => sender.sent(true));
+      host.after(idleAtMs - host.monotonicMs() + roundTripMs / 2, () => {
+        expect(receiver.take(message, () => frames++ >= 0)).toBeUndefined();
+        receiver.proceed();
+      });
+    };
+    sender.socket = { remote: 'there', send, destroy() {} };
+  };
+  connect(from, to);
+  connect(to, from);
+  const chunk = new Uint8Array(megabyte / 8);
+  for (let i = 0; i < 512; i++) from.push(1, { kind: 2, chunks: [chunk], length: chunk.length });
+  from.flush();
+  const isDone = (): boolean => frames === 512;
+  let ms = 0;
+  for (; !isDone(); ms++) host.sleep(1);
+  return { ms, inFlight: inFlight * chunk.length };
+}
+
+test('fills a long, wide link', () => {
+  expect(transfer(150, 37_500).ms).toBeLessThan((1.5 * 64 * megabyte) / 37_500 + 10 * 150);
+});
+
+test.each([
+  ['short', 1, 125_000],
+  ['narrow', 150, 500],
+])('keeps the smallest window on a %s link', (_, roundTripMs, bytesPerMs) => {
+  expect(transfer(roundTripMs, bytesPerMs).inFlight).toBeLessThanOrEqual(1.125 * megabyte);
+});
+
 test('tells a peer that does not read why its link ended, whatever the window says', () => {
   const { network, one, two } = linked({ queueBytes: 2 * megabyte, maxFrameBytes: megabyte });
   network.deaf = 'dialled';
