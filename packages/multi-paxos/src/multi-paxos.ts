@@ -61,6 +61,7 @@ import {
 import { takeWrite } from './state.ts';
 import type { MultiPaxosState } from './state.ts';
 import { readStatus } from './status.ts';
+import { createSentReplies } from './catch-up/sent-replies.ts';
 import { onFetched, onLearnRequest } from './catch-up/source.ts';
 import { maybeAbortTransfer, maybeSendTakeOver, onTakeOver, onTransfer } from './election/transfer.ts';
 import { onCatchUpTimeout } from './election/catch-up-timeout.ts';
@@ -252,6 +253,7 @@ function onPeerLink(state: MultiPaxosState, member: MemberId, link: LinkId): voi
   peer.link = link;
   peer.fetch = 0;
   peer.largeReply = undefined;
+  peer.sentReplies = createSentReplies();
   peer.sendingUntil = 0;
   peer.learnAskedFrom = 0;
   peer.learnedUpTo = -1;

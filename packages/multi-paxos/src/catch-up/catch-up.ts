@@ -64,7 +64,8 @@ export function onLearnReply(state: MultiPaxosState, from: MemberId, message: Le
   if (peer !== undefined) peer.learnAskedFrom = 0;
   const before = state.commitIndex;
   learnValues(state, from, entries);
-  if (catchUp.askedAt === never) return;
+  // A reply that was sent ahead, or that follows another member's duplicate, finds no request open.
+  if (catchUp.askedAt === never && state.commitIndex === before) return;
   catchUp.askedAt = never;
   // If the reply brought progress, ask the same member for more at once. Otherwise wait, and then try another member.
   if (state.commitIndex > before) {

@@ -1,6 +1,8 @@
 import { invariant } from '@quorate/interface';
 import type { Index, LinkId, MemberId, SnapshotMeta } from '@quorate/interface';
 import { resetInflight } from '@quorate/replicated-log';
+import { createSentReplies } from '../catch-up/sent-replies.ts';
+import type { SentReplies } from '../catch-up/sent-replies.ts';
 import { addRange, clearRanges, createRanges } from '../log/slot-ranges.ts';
 import type { SlotRanges } from '../log/slot-ranges.ts';
 
@@ -62,8 +64,9 @@ export interface Peer {
   /** The id of the journal read in progress for this peer (0 if there is none) and its first slot. */
   fetch: number;
   fetchFrom: Index;
-  /** The last large LearnReply on this link: its first slot, when it was sent, and for how long it is not sent again. */
+  /** The oldest large LearnReply in flight on this link: its first slot, when it was sent, and for how long it is not sent again. */
   largeReply: { readonly fromSlot: Index; readonly at: number; readonly waitMs: number } | undefined;
+  sentReplies: SentReplies;
   /**
    * The snapshot offered to this peer, until the peer is known to be past it. Until then the slots right after the snapshot are
    * not compacted.
@@ -123,6 +126,7 @@ export function createPeer(id: MemberId, link: LinkId, windowMessages: number, n
     fetch: 0,
     fetchFrom: 0,
     largeReply: undefined,
+    sentReplies: createSentReplies(),
     offered: undefined,
   };
 }
