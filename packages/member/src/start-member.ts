@@ -96,7 +96,7 @@ async function startMachine<M>(
     onCreated(replica) {
       if (replica.hooks?.linkCauses !== undefined) replica.hooks.linkCauses.translate = inOptionTerms;
       limitMemory(replica, platform.memory, host, { stateMachine });
-      observers = observeReplica(replica, plain, host);
+      observers = observeReplica(replica, plain, host, options.limits?.clientBytes);
     },
   });
   const { selfRepair, electionTimeoutMs } = start;

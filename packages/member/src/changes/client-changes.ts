@@ -1,12 +1,13 @@
 import type { Client, ReadOptions } from '@quorate/client';
 import { ConsensusError, crc32, decodeText } from '@quorate/interface';
 import type { ReadLevel } from '@quorate/interface';
+import { TransferSize } from '@quorate/interface/internal';
 import { decodeResult } from '../queries/query-messages.ts';
 import type { WatchOptions } from '../queries/query-types.ts';
 import { wholeState } from '../state/plain-machine.ts';
 import { changeStream, gapError } from './change-stream.ts';
 import type { LoggedEvent, StopSignalOptions } from './change-stream.ts';
-import { decodePollReply, encodePoll } from './poll-messages.ts';
+import { decodePollReply, encodePoll, pageBytes } from './poll-messages.ts';
 import type { Poll, PollReply } from './poll-messages.ts';
 import type { TimeSlices } from './time-slices.ts';
 import { Condition, sleep } from './waiting.ts';
@@ -80,6 +81,7 @@ export class ClientChanges {
       // The consumer gets a failure from its first `next`.
       first.catch(() => undefined);
       let after: number | undefined;
+      const size = new TransferSize(pageBytes);
       let page: Iterator<LoggedEvent<object>, undefined> = [].values();
       return () =>
         this.#untilClosed(async () => {
@@ -87,7 +89,9 @@ export class ClientChanges {
           for (;;) {
             const { value } = page.next();
             if (value !== undefined) return { value };
-            const reply = await this.#poll({ for: 'events', after, waitMs }, { signal });
+            const askedMs = this.clock.monotonicMs();
+            const reply = await this.#poll({ for: 'events', after, waitMs, bytes: size.bytes }, { signal });
+            size.measure(reply.isFull === true ? size.bytes : 0, this.clock.monotonicMs() - askedMs);
             if (reply.isGap === true) throw gapError(after);
             after = reply.index ?? after;
             page = (reply.batches ?? []).flatMap(([index, events]) => events.map((event) => ({ index, event }))).values();

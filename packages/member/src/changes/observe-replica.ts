@@ -18,7 +18,12 @@ export interface Observers {
 }
 
 /** Attaches the observers to a replica that has not started yet. `machine` is undefined unless the state is plain data. */
-export function observeReplica(replica: Replica, machine: PlainMachine<object> | undefined, clock: Clock): Observers {
+export function observeReplica(
+  replica: Replica,
+  machine: PlainMachine<object> | undefined,
+  clock: Clock,
+  clientBytes?: number,
+): Observers {
   const { hooks } = replica;
   const budget = userTimeOf(replica)?.budget;
   invariant(hooks !== undefined && budget !== undefined, 'createReplica must supply the hooks');
@@ -30,6 +35,7 @@ export function observeReplica(replica: Replica, machine: PlainMachine<object> |
     slices.release();
   };
   const changes = new MemberChanges({ hooks, clock, format, slices, onStopped });
-  if (machine !== undefined) changes.keepsEvents = hooks.servePolls(new PollServer({ replica, hooks, changes, machine, clock }));
+  if (machine !== undefined)
+    changes.keepsEvents = hooks.servePolls(new PollServer({ replica, hooks, changes, machine, clock, clientBytes }));
   return { changes, tasks, reads: new TimeSlices(budget, 'reads') };
 }

@@ -7,7 +7,8 @@ import type { Index } from '@quorate/interface';
  */
 export type Poll = { readonly waitMs: number } & (
   | { readonly for: 'position' }
-  | { readonly for: 'events'; readonly after: Index }
+  /** A reply takes no further commands' events once it has `bytes`. Older releases ignore that field, and use {@link pageBytes}. */
+  | { readonly for: 'events'; readonly after: Index; readonly bytes?: number }
   /** `hash` is the CRC-32 of the state that the client has. */
   | { readonly for: 'state'; readonly hash: number }
   /** `query` is the JSON of a query, and `hash` the CRC-32 of its last answer. */
@@ -19,12 +20,17 @@ export interface PollReply {
   /** The index after which the client's next poll for events continues. */
   readonly index?: Index;
   readonly batches?: readonly (readonly [Index, readonly object[]])[];
+  /** True if further events did not fit. */
+  readonly isFull?: boolean;
   readonly isGap?: boolean;
   readonly isChanged?: boolean;
 }
 
 /** A member holds no poll for longer. */
 export const maxWaitMs = 30_000;
+
+/** The default size of a page of events. */
+export const pageBytes: number = 512 * 1024;
 
 const pollPrefix = 'poll ';
 /** Polls for queries have a prefix of their own, because older releases would call them malformed. */
@@ -49,8 +55,8 @@ export function decodeQueryPoll(request: Uint8Array): Extract<Poll, { for: 'quer
 export function decodePoll(request: Uint8Array): Poll | undefined {
   const poll = parse(request, pollPrefix) as Poll | undefined;
   if (!isCount(poll?.waitMs)) return decodeQueryPoll(request);
-  const isValid =
-    poll.for === 'events' ? isCount(poll.after) : poll.for === 'state' ? isCount(poll.hash) : poll.for === 'position';
+  if (poll.for === 'events') return isCount(poll.after) && isCount(poll.bytes ?? 0) ? poll : undefined;
+  const isValid = poll.for === 'state' ? isCount(poll.hash) : poll.for === 'position';
   return isValid ? poll : undefined;
 }
 

@@ -1,10 +1,10 @@
 import { ConsensusError, decodeText, encodeText } from '@quorate/interface';
-import type { Index } from '@quorate/interface';
+import { defaultReplicaLimits } from '@quorate/replica';
 import type { PollHandler, Replica, ReplicaHooks } from '@quorate/replica';
 import { wholeState } from '../state/plain-machine.ts';
 import type { PlainEvent, PlainMachine } from '../state/plain-machine.ts';
 import type { MemberChanges } from './member-changes.ts';
-import { decodePoll, decodeQueryPoll, encodePollReply, isPoll, maxWaitMs } from './poll-messages.ts';
+import { decodePoll, decodeQueryPoll, encodePollReply, isPoll, maxWaitMs, pageBytes } from './poll-messages.ts';
 import type { Poll, PollReply } from './poll-messages.ts';
 import type { Clock } from './waiting.ts';
 import { WatchedAnswers } from './watched-answers.ts';
@@ -16,13 +16,13 @@ interface PollParts {
   readonly changes: MemberChanges;
   readonly machine: PlainMachine<object>;
   readonly clock: Clock;
+  /** The member's limit of that name, if it was given. */
+  readonly clientBytes: number | undefined;
 }
 
 type EventPoll = Extract<Poll, { for: 'position' | 'events' }>;
 type Answer = Parameters<Parameters<PollHandler['poll']>[1]>[0];
 
-/** A reply takes no further commands' events once it has this size. */
-const pageBytes = 512 * 1024;
 const nothing = new Uint8Array(0);
 const malformed = new ConsensusError('E_USAGE', 'the poll is malformed.', 'not-applied');
 const stopped = new ConsensusError('E_STOPPED', 'this member is stopping. Ask another member.', 'not-applied');
@@ -81,10 +81,10 @@ export class PollServer implements PollHandler {
     }
     const { log } = changes;
     while (poll.after >= log.floor && log.after(poll.after) === undefined) {
-      if (changes.isStopped || due.aborted) return this.#refusal() ?? (() => this.#page(poll.after));
+      if (changes.isStopped || due.aborted) return this.#refusal() ?? (() => this.#page(poll));
       await changes.emitted.wait(due);
     }
-    return () => this.#page(poll.after);
+    return () => this.#page(poll);
   }
 
   /** A member that is stopping or cut off would never report a change, so it sends its clients to another member. */
@@ -97,19 +97,25 @@ export class PollServer implements PollHandler {
     return new Promise((resolve) => this.#parts.replica.query(nothing, 'linearizable', deadlineMs, resolve));
   }
 
-  #page(after: Index): Uint8Array {
-    const { hooks, changes } = this.#parts;
+  #page({ after, bytes: wanted = 0 }: Extract<Poll, { for: 'events' }>): Uint8Array {
+    const { hooks, changes, clientBytes = defaultReplicaLimits.clientBytes } = this.#parts;
     if (after < changes.log.floor) return reply({ isGap: true })();
     const batches: string[] = [];
     let index = after;
-    for (let bytes = 0; bytes < pageBytes;) {
-      const batch = changes.log.after(index);
-      index = batch?.index ?? hooks.progress().index;
-      if (batch === undefined) break;
+    // A character of JSON takes up to three bytes, and a larger page must still fit into a response.
+    const maxBytes = Math.min(wanted, clientBytes / 3);
+    let batch = changes.log.after(index);
+    for (
+      let bytes = 0;
+      batch !== undefined && (bytes < pageBytes || bytes + batch.bytes <= maxBytes);
+      batch = changes.log.after(index)
+    ) {
+      index = batch.index;
       bytes += batch.bytes;
       batches.push(`[${index},[${batch.events.map((event) => (event as PlainEvent).json).join()}]]`);
     }
-    return encodePollReply(`{"index":${index},"batches":[${batches.join()}]}`);
+    const end = batch === undefined ? `"index":${hooks.progress().index}` : `"index":${index},"isFull":true`;
+    return encodePollReply(`{${end},"batches":[${batches.join()}]}`);
   }
 }
 
