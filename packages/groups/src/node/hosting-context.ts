@@ -31,6 +31,11 @@ export interface HostingContext {
   readonly storage: SharedStorage;
   readonly network: NodeNetwork;
   readonly requests: NodeRequests;
+  /**
+   * What this node's backups and scans may still request beyond their smallest windows. Together they get half of a channel's queue,
+   * because the serving node drops the responses that exceed it.
+   */
+  readonly readAhead: { freeBytes: number };
   readonly directory: DirectoryMachine;
   readonly directoryReplica: Replica;
   log(level: 'info' | 'warn' | 'error', text: string, group?: string): void;

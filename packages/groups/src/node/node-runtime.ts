@@ -110,6 +110,7 @@ class Runtime implements NodeRuntime {
       storage: options.storage,
       network,
       requests: new NodeRequests(host, network, identity.member),
+      readAhead: { freeBytes: options.limits.peerQueueBytes / 8 },
       directory: this.directory,
       directoryReplica,
       log: this.log,

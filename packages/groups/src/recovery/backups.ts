@@ -7,6 +7,7 @@ import { catchUp } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
+import { chunksAhead } from './chunks-ahead.ts';
 import { survivorOn, takeCensus } from './survivors.ts';
 
 /** What a backup records besides the state. */
@@ -48,7 +49,7 @@ const chunkBytes = 512 * 1024;
 const maxSessions = 16;
 const idleMs = 90_000;
 
-/** Streams the state of any group to this node, one chunk at a time, and that of this node's replicas to others. */
+/** Streams the state of any group to this node, and that of this node's replicas to others. */
 export class Backups {
   private readonly context: ControlContext;
   private readonly sessions = new Map<number, Session>();
@@ -132,10 +133,11 @@ export class Backups {
             : requests.ask(source.node, name, reply.key, host.monotonicMs() + scaledWaitMs(idleMs, electionTimeoutMs), then);
         return done(undefined, {
           info: reply.info,
-          next: (got) =>
+          next: chunksAhead(context, chunkBytes, (got) =>
             ask('backup-next', (failed, _reply, chunk) =>
               got(failed && interrupted(failed), chunk.length > 0 ? chunk : undefined),
             ),
+          ),
           // If this request is lost, the session ends with its connection or its timer.
           close: () => ask('backup-close', () => undefined),
         });

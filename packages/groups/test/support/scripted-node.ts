@@ -45,6 +45,7 @@ export class ScriptedNode {
   readonly proposed = [];
   readonly asked = [];
   readonly handlers = new Map();
+  readonly readAhead = { freeBytes: 0 };
   incarnation = 1;
   nowMs = 0;
   /** Runs during a linearizable read of the directory, and may return its error. */
