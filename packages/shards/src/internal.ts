@@ -1,9 +1,10 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { checkOptions } from './api/check-options.ts';
-export { definitionFrames, maxFrameBytes, sliceFrame, sliceQuery, type SavedSpace } from './backups/backup-frames.ts';
+export { definitionFrames, maxFrameBytes, sliceFrame, sliceQuery, slicesOf, type SavedSpace } from './backups/backup-frames.ts';
 export { FrameDecoder, type SavedSlice } from './backups/frame-decoder.ts';
 export { SpaceRestore, withoutEffect } from './backups/space-restore.ts';
 export type { Page } from './calls/reads.ts';
+export type { WidePageReader } from './calls/wide-pages.ts';
 export type { RangeImage, SpaceImage, SpaceImages } from './snapshots/space-image.ts';
 export type { SalvagedRange, SalvageReport, UnsettledTransaction } from './salvage/salvage-report.ts';
 export { imageOfSalvaged, type SalvagedSpace } from './salvage/salvaged-space.ts';

@@ -1,13 +1,13 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
-import { definitionFrames, sliceFrame, sliceQuery } from '@quorate/shards/internal';
-import type { Page, SpaceImage, SpaceImages } from '@quorate/shards/internal';
+import { definitionFrames, sliceFrame, sliceQuery, slicesOf } from '@quorate/shards/internal';
+import type { Page, RangeImage, SpaceImage, SpaceImages, WidePageReader } from '@quorate/shards/internal';
 import { backupEncoder, frameLengthBytes, spacesMachine } from './backup-format.ts';
 import type { BackupInfo } from './backup-format.ts';
 import type { BackupStream } from './backup-stream.ts';
 
-/** Returns the chunks of a backup file of spaces. It holds one slice at a time, and calls `close` when it is done with the images. */
+/** Returns the chunks of a backup file of spaces. It holds one page at a time, and calls `close` when it is done with the images. */
 export function spaceBackup(
   source: SpaceImages,
   { service, clusterId }: Pick<BackupInfo, 'service' | 'clusterId'>,
@@ -48,22 +48,29 @@ export function spaceBackup(
 
 async function* framesOf(images: readonly SpaceImage[], options: CallOptions | undefined): AsyncGenerator<Uint8Array, void> {
   yield* definitionFrames(images);
-  for (const range of images.flatMap(({ ranges }) => ranges))
+  for (const range of images.flatMap(({ ranges }) => ranges)) {
+    const read = readerOf(range);
     for (let { end } = range; end > range.start;) {
       const query = sliceQuery(range, end);
-      const page = await toPromise<Page>((done) => range.readPage(query, done), false, options);
-      yield sliceFrame(page);
+      const page = await toPromise<Page>((done) => read(query, done), false, options);
+      for (const slice of slicesOf(page)) yield sliceFrame(slice);
       end = page.next;
     }
+  }
+}
+
+function readerOf(range: RangeImage): WidePageReader {
+  return range.widePages?.() ?? ((query, done) => range.readPage(query, done));
 }
 
 /** Reads the records of an image whose keys are below `limit`, in their order. */
 export async function* pagesOf({ ranges }: SpaceImage, limit: string): AsyncGenerator<Page, void> {
   for (const range of ranges) {
     const end = range.end < limit ? range.end : limit;
+    const read = readerOf(range);
     for (let { start } = range; start < end;) {
       const query = { ...sliceQuery(range, end), start, isReverse: false };
-      const page = await toPromise<Page>((done) => range.readPage(query, done), false, undefined);
+      const page = await toPromise<Page>((done) => read(query, done), false, undefined);
       yield page;
       start = page.next;
       await nextTurn();

@@ -2,6 +2,7 @@ import type { GroupReadOptions } from '@quorate/groups';
 import { anyValue, consistencyOf } from '@quorate/groups/assembly';
 import { toPromise } from '@quorate/replica';
 import type { Page, ReadSettings } from '../calls/reads.ts';
+import { widePages } from '../calls/wide-pages.ts';
 import type { Done } from '../errors.ts';
 import type { PageQuery } from '../format/queries.ts';
 import { endOfKeys, prefixEnd } from '../keys.ts';
@@ -60,17 +61,12 @@ export async function* scan(
   const [prefix, lowest, highest] = [bound('prefix', ''), bound('start', ''), bound('end', endOfKeys)];
   let [start, end] = [lowest > prefix ? lowest : prefix, highest < prefixEnd(prefix) ? highest : prefixEnd(prefix)];
   let left = options.limit ?? Number.POSITIVE_INFINITY;
+  const read = widePages(shards.node, (query, done) =>
+    readPage({ ...query, isLocal, until: recordUntil(shards, options) }, done),
+  );
   for (let maxBytes = firstPageBytes; start < end && left > 0; maxBytes = Math.min(2 * maxBytes, maxPageBytes)) {
-    const query = {
-      start,
-      end,
-      isReverse,
-      isLocal,
-      maxBytes,
-      maxEntries: Math.min(left, maxPageEntries),
-      until: recordUntil(shards, options),
-    };
-    const { entries, next } = await toPromise<Page>((done) => readPage(query, done), false, options);
+    const query = { start, end, isReverse, maxBytes, maxEntries: maxPageEntries };
+    const { entries, next } = await toPromise<Page>((done) => read(query, done, left), false, options);
     for (const [key, { version, bytes }] of entries)
       yield { key: encoding.decodeKey(key), record: encoding.decodeValue(bytes), version };
     left -= entries.length;

@@ -4,6 +4,7 @@ import { textOf } from '@quorate/interface/internal';
 import { Alarm } from '@quorate/groups/assembly';
 import type { NodeContext, Until } from '@quorate/groups/assembly';
 import type { Page } from '../calls/reads.ts';
+import { widePages } from '../calls/wide-pages.ts';
 import { notApplied } from '../errors.ts';
 import type { Done } from '../errors.ts';
 import type { PageQuery } from '../format/queries.ts';
@@ -11,7 +12,7 @@ import { decodeReply } from '../format/replies.ts';
 import { leaseTimeouts } from './pin-store.ts';
 import { askNode } from './relay.ts';
 import type { HeldPin, PinnedSpace } from './rounds.ts';
-import type { SpaceImage, SpaceImages } from './space-image.ts';
+import type { RangeImage, SpaceImage, SpaceImages } from './space-image.ts';
 
 /** A snapshot at the node that has taken it. It reads pins from their nodes, and renews them until it is closed or no longer read. */
 export class PinnedSnapshot implements SpaceImages {
@@ -33,11 +34,11 @@ export class PinnedSnapshot implements SpaceImages {
     this.onEnd = onEnd;
     this.images = pinned.map(({ space, pins }) => ({
       space,
-      ranges: pins.map((pin) => ({
-        ...pin.mark,
-        readPage: (query, done, until = { deadlineMs: node.host.monotonicMs() + leaseTimeouts * node.electionTimeoutMs }) =>
-          this.readPage(pin, query, until, done),
-      })),
+      ranges: pins.map((pin) => {
+        const byDefault = (): Until => ({ deadlineMs: node.host.monotonicMs() + leaseTimeouts * node.electionTimeoutMs });
+        const readPage: RangeImage['readPage'] = (query, done, until = byDefault()) => this.readPage(pin, query, until, done);
+        return { ...pin.mark, readPage, widePages: () => widePages(node, readPage) };
+      }),
     }));
     this.lastReadMs = node.host.monotonicMs();
     this.alarm = new Alarm(node.host, () => this.renew());

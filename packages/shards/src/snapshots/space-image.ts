@@ -1,5 +1,6 @@
 import type { SpaceRecord, Until } from '@quorate/groups/assembly';
 import type { Page } from '../calls/reads.ts';
+import type { WidePageReader } from '../calls/wide-pages.ts';
 import type { Done } from '../errors.ts';
 import type { Slice } from '../format/commands.ts';
 import type { PageQuery } from '../format/queries.ts';
@@ -14,6 +15,8 @@ export interface RangeImage extends Omit<Slice, 'entries'> {
    * wait for another node, by default to 30 election timeouts.
    */
   readPage(query: PageQuery, done: Done<Page>, until?: Until): void;
+  /** Returns a reader of successive pages, which enlarges them on a long link. Absent if the records are never on another node. */
+  readonly widePages?: () => WidePageReader;
 }
 
 /** A read-only copy of a space. Snapshots and salvage produce it, and scans and backups read it. */
