@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import type { RuntimeMessage } from '@quorate/interface';
+import { durableStateMachine } from '@quorate/interface';
+import type { DurableState, RuntimeMessage } from '@quorate/interface';
 import { openMember } from '@quorate/member';
 import { createMachines } from '@quorate/simulator';
 import { TimeDriver } from '@quorate/simulator/internal';
@@ -26,11 +27,35 @@ const blank = () => ({
   restore: () => ({ write() {}, finish() {} }),
 });
 
+/** The same with a state on disk. Its engine forgets everything when it closes, except for the head of its last checkpoint. */
+function blankOnDisk(disk: { head?: Uint8Array }) {
+  const { snapshot, ...machine } = blank();
+  const durable: DurableState = {
+    open: (_context, done) => done(disk.head ?? 'empty'),
+    pressure: () => 0,
+    checkpoint(head, done) {
+      disk.head = Uint8Array.from(head);
+      done({ bytes: stateBytes });
+    },
+    export: (done) => done({ snapshot, close() {} }),
+    close: (done) => done(),
+    clear(_key, done) {
+      delete disk.head;
+      done();
+    },
+  };
+  return durableStateMachine({ ...machine, durable });
+}
+
 /** Lets n3 download a snapshot over a long, wide link. Returns the duration, and the number of chunks that were sent. */
-function download(core: (typeof protocols)[number][1], options: { isOlderSource?: boolean; cutsAtMs?: number } = {}) {
+function download(
+  core: (typeof protocols)[number][1],
+  options: { isOlderSource?: boolean; cutsAtMs?: number; isOnDisk?: boolean } = {},
+) {
   const machines = createMachines(1, crc32, { distancesMs: names.map((a) => names.map((b) => (a === b ? 0 : roundTripMs / 2))) });
   const driver = new TimeDriver(machines.time, { limitMs: 120_000 });
   const media = names.map(() => memoryMedium());
+  const disks = names.map(() => ({}));
   const { encode } = runtimeCodec;
   let sent = 0;
   const spy = vi.spyOn(runtimeCodec, 'encode').mockImplementation((message: RuntimeMessage) => {
@@ -46,7 +71,7 @@ function download(core: (typeof protocols)[number][1], options: { isOlderSource?
       name: names[i]!,
       members: Object.fromEntries(names.map((name) => [name, `sim://${name}`])),
       core: core(),
-      stateMachine: blank(),
+      stateMachine: options.isOnDisk === true ? blankOnDisk(disks[i]!) : blank(),
       transport: boot.transport(`sim://${names[i]}`),
       storage: memoryStorage({ medium: media[i]!, host: boot.host }),
       host: boot.host,
@@ -82,6 +107,11 @@ test.each(protocols)('with %s, a snapshot fills a long link, and no chunk is sen
   const { ms, sent } = await download(core);
   expect(ms).toBeLessThan((1.5 * stateBytes) / bytesPerMs + 10 * roundTripMs);
   expect(sent).toBe(chunks + 1);
+});
+
+test("the export of an engine's checkpoint fills a long link", async () => {
+  const { ms } = await download(protocols[0]![1], { isOnDisk: true });
+  expect(ms).toBeLessThan((1.5 * stateBytes) / bytesPerMs + 10 * roundTripMs);
 });
 
 test('a source of an earlier release sends a chunk for each request', async () => {
