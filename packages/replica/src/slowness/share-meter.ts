@@ -2,10 +2,12 @@ import { invariant } from '@quorate/interface';
 import type { MemberRuntime } from '../member-runtime.ts';
 import type { Replica } from '../replica.ts';
 import { ResourcePool, type SharedResources } from '../sharing/shared-resources.ts';
-import type { Meter } from './meter.ts';
 
 /** What a node needs to know of its own slowness. */
-export type NodeMeter = Pick<Meter, 'isYielding' | 'onPeriod'>;
+export interface NodeMeter {
+  readonly isYielding: boolean;
+  onPeriod: (() => void) | undefined;
+}
 
 /** Makes the replicas of a node report to the meter of its directory's replica, so that the node is judged as a whole. */
 export function shareMeter(directory: Replica, shared: SharedResources): NodeMeter {

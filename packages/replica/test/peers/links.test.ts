@@ -363,3 +363,16 @@ describe('a network that repeats frames', () => {
     expect(follower.machine.values.get('a')).toBe('xy');
   });
 });
+
+test("a probe and its answer are no sign of the leader's life, unlike a poll", () => {
+  const cluster = new Cluster(kinds[0][1]).start();
+  const leader = cluster.elected();
+  const { links } = cluster.follower().replica.parts;
+  const onFrame = vi.spyOn(links.watch, 'onFrame');
+  const signs = [0, 1].map((round) => {
+    for (const kind of ['progress-asked', 'progress'])
+      links.frame(links.linkOf(leader.id), frameHead(frameTypes.runtime, 0, runtimeCodec.encode({ kind, round, applied: 0 })));
+    return onFrame.mock.calls.length;
+  });
+  expect(signs).toEqual([0, 2]);
+});
