@@ -10,6 +10,7 @@ import { healthMarks } from './workloads/health/health-marks.ts';
 import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
 import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
 import { runsOnNodes } from './nodes/node-plan.ts';
+import { isSlowHandOver, slowLeaderMark } from './slow-member.ts';
 import { mutationMarks } from './workloads/mutations/mutation-marks.ts';
 
 // These coverage points apply to every protocol. All names in this file are keys of JSON reports, so they must not change.
@@ -42,6 +43,7 @@ const commonMarks = [
   'new cluster served with a member missing',
   'duties of a cut-off leader ended in time',
   'standby chosen for a dead voter',
+  'slow leader handed over',
 ] as const;
 
 const raftMarks = ['member stood for election', 'uncommitted tail truncated by a new leader'] as const;
@@ -211,7 +213,7 @@ export const marks: readonly CoveragePoint[] = [
   ...new Set([...commonMarks, ...Object.values(ownMarks).flat(), ...kvMarks, ...Object.values(workloadMarks).flat()]),
   ...quiesceMarks,
   ...engineMarks,
-  ...lifecycleMarks,
+  ...lifecycleMarks.filter((mark) => mark !== slowLeaderMark),
 ];
 
 /**
@@ -246,6 +248,7 @@ export function configMarksOf(cores: readonly CoreKind<never>[]): readonly Cover
     'leadership transferred': moving,
     'snapshot installed while the leader changed': moving,
     'two leaders at once': moving,
+    'slow leader handed over': moving,
     'duties of a cut-off leader ended in time': tolerant,
     'standby chosen for a dead voter': tolerant.filter(({ abilities }) => abilities.reconfigure),
   };
@@ -311,7 +314,7 @@ export class Coverage {
   private readonly syncFailed = new Set<number>();
   private readonly installing = new Map<number, number>();
 
-  observer({ cluster, world }: SimulationContext): Observer {
+  observer({ cluster, world, plan }: SimulationContext): Observer {
     const elections = leaderChanges((leader, isTransfer) => {
       this.elected(isTransfer);
       if (cluster.members.some(({ isUp, id, record }) => isUp && id !== leader.id && record.role?.role === 'leader'))
@@ -332,6 +335,7 @@ export class Coverage {
       event: (member, event) => {
         if (event.type === 'trace') for (const each of event.events) this.traced(each);
         if (event.type === 'log') this.logged(event.text);
+        if (event.type === 'log' && isSlowHandOver(plan, event.text)) this.counts[slowLeaderMark] = 1;
         if (event.type === 'link' && event.stage === 'down') this.linkEnded(event.reason ?? '');
         if (event.type === 'link' && event.stage === 'down' && member.role?.role === 'leader') {
           if (member.latest.last > world.ledger.committedTo) this.hit('link lost with entries under way');

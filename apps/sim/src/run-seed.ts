@@ -2,6 +2,7 @@ import { crc32 as portableCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
 import { simulate, skipStaleMembers } from '@quorate/simulator';
 import type { BugInjectors, Observer, Plan, SimulationContext, SimulationResult } from '@quorate/simulator';
+import { slowMemberRoomMs } from '@quorate/simulator/internal';
 import { planOf as drawnPlan, simulationSetup } from '@quorate/testing/seeds';
 import { Coverage } from './coverage.ts';
 import type { CoverageCounts, CoveragePoint } from './coverage.ts';
@@ -14,6 +15,7 @@ import { scrubObservers } from './scrub/scrub-observers.ts';
 import { withScrub } from './scrub/with-scrub.ts';
 import { kvUnderTest, partitionsUnderTest } from './services.ts';
 import type { ServiceUnderTest } from './services.ts';
+import { hasSlowMember } from './slow-member.ts';
 import type { CheckedWorkload, UnknownCall } from './workloads/workload.ts';
 
 /** The arguments of {@link runSeed}. */
@@ -40,9 +42,9 @@ export interface SeedReport extends SimulationResult {
   readonly unknownPartitions: number;
 }
 
-/** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. Pass the `service` unless it runs on plain members. */
+/** Draws the plan of a seed (an integer from 0 to 2⁵³ − 1), with a fault phase of `seconds` virtual seconds. Pass the `service` unless it runs on plain members. With the default of `groups`, a few seeds last longer. */
 export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: number, service?: ServiceUnderTest): Plan {
-  const plan = drawnPlan(protocol, seed, seconds);
+  const plan = longerPlan(protocol, seed, seconds, service) ?? drawnPlan(protocol, seed, seconds);
   // These workloads change the limits and the load of a complete plan.
   if (service?.name === 'kv-narrow' || service?.name === 'kv-light')
     return service.adaptPlan?.(withEngines(withScrub(plan))) ?? plan;
@@ -51,6 +53,16 @@ export function planOf(protocol: ProtocolUnderTest, seed: number, seconds: numbe
   if (service === partitionsUnderTest) return adapted;
   // Partitions have a database of their own, and mutations need a state in memory.
   return ['shards', 'mutations'].includes(baseWorkload(service?.name ?? '')) ? adapted : withEngines(adapted);
+}
+
+/**
+ * The default fault phase of groups has no room for a slow node. Only a third of the seeds that would draw one get a longer phase, because
+ * nodes cost much CPU time.
+ */
+function longerPlan(protocol: ProtocolUnderTest, seed: number, seconds: number, service?: ServiceUnderTest): Plan | undefined {
+  if (service?.name !== 'groups' || seconds !== service.seconds || seed % 3 !== 0) return undefined;
+  const plan = drawnPlan(protocol, seed, slowMemberRoomMs / 1000);
+  return hasSlowMember(plan) ? plan : undefined;
 }
 
 /**

@@ -11,3 +11,5 @@ export { chargeCalls } from './call-costs.ts';
 export { checkLeadership, leadershipOf } from './load/leadership.ts';
 export { isUndisturbed } from './load/undisturbed.ts';
 export { withRoomForLoad } from './plan/with-load.ts';
+export { slowMemberRoomMs } from './plan/with-slow-member.ts';
+export { throttlePeriodMs } from './faults/slow-member.ts';

@@ -60,6 +60,7 @@ export interface BootWithVolume extends SimBoot {
 export interface MachinesWithVolumes extends SimMachines {
   readonly counters: NetworkCounters;
   callMsProblem(): string | undefined;
+  delayFrom(machine: number, ms: number): void;
   newMedium(sparesTail: (path: string) => boolean): SimMedium;
   bootWith(medium: SimMedium, machine: number, crashed: (error: unknown) => void, beforeChange: () => void): BootWithVolume;
 }
@@ -126,6 +127,7 @@ export function createMachinesWithVolumes(
     callMsProblem: () => costs?.problem(),
     newMedium: (sparesTail) => newMedium(++volumes, sparesTail),
     bootWith,
+    delayFrom: (machine, ms) => network.delayFrom(machine, ms),
     boot(machine, crashed) {
       // Recovery cannot tell a corrupt last batch from a torn write, so that case is excluded.
       const medium = media.get(machine) ?? newMedium(machine, () => true);

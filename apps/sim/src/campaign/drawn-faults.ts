@@ -1,4 +1,5 @@
 import type { Plan } from '@quorate/simulator';
+import { hasSlowMember } from '../slow-member.ts';
 
 /** How often plans contain each kind of fault. A setting, such as the scrub, counts once per plan. Absent kinds are left out. */
 export type DrawnFaults = Readonly<Record<string, number>>;
@@ -6,6 +7,7 @@ export type DrawnFaults = Readonly<Record<string, number>>;
 /** The settings that bring faults of their own. The names are keys of JSON reports, so they must not change. */
 export const faultSettings: Readonly<Record<string, (plan: Plan) => boolean>> = {
   scrub: ({ scrubIntervalMs }) => scrubIntervalMs !== undefined,
+  'slow-member': hasSlowMember,
   'state-on-disk': ({ engines }) => engines !== undefined,
   'windows-rules': ({ disk }) => disk.windows !== undefined,
   'held-files': ({ disk }) => (disk.windows?.heldFiles ?? 0) > 0,

@@ -5,6 +5,7 @@ import type { BootWithVolume } from '@quorate/simulator/internal';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
 import { builtInProtocols } from '@quorate/testing/seeds';
 import type { ProtocolUnderTest } from '../protocols.ts';
+import { isSlowHandOver, slowLeaderMark } from '../slow-member.ts';
 import { Copies } from './copies.ts';
 import { memberLists, nodeLists, openListMember, openListNode, urlOf } from './programs.ts';
 import type { Launch, Program } from './programs.ts';
@@ -198,6 +199,7 @@ export class Cluster {
     if (event.type === 'log' && event.level !== 'info') machine.said.push(event.text);
     if (event.type === 'log' && event.text.includes('the states differ')) scene.violate('equal-states', `${who}: ${event.text}`);
     if (event.type === 'log' && event.text.includes('replica has failed')) this.copies.replicaFailed(machine);
+    if (event.type === 'log' && isSlowHandOver(scene.plan, event.text)) scene.marks[slowLeaderMark] = 1;
     if (event.type === 'role') scene.trace(who, 'role', event.role.role);
     if (event.group === undefined) this.copies.heard(machine, event);
   }

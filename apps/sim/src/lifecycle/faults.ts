@@ -10,12 +10,13 @@ import { lastingKinds, parseKind, passingKinds } from './lifecycle-plan.ts';
 import type { LifecycleKind, Step } from './lifecycle-plan.ts';
 import { filesOf, MisplacedFiles, putFiles } from './misplaced-files.ts';
 import type { Operator } from './operator.ts';
+import { keepSlow, slowDisk, slowLinks, slowProcess } from './slow-machine.ts';
 import { copyVolume, endTrouble } from './volume.ts';
 import type { Volume, Volumes } from './volume.ts';
 import { protocolNames } from '../protocols.ts';
 
 /** One fault. `next` depends only on its action, so that it stays the same when a plan is shrunk. */
-interface Strike {
+export interface Strike {
   readonly machine: Machine;
   readonly forMs: number;
   readonly next: () => number;
@@ -106,6 +107,9 @@ export class Faults {
       machine.boot?.pause(forMs);
       return this.cluster.scene.sleep(forMs);
     },
+    'slow-process': (strike) => keepSlow(this.cluster, strike, slowProcess),
+    'slow-links': (strike) => keepSlow(this.cluster, strike, slowLinks),
+    'slow-disk': (strike) => keepSlow(this.cluster, strike, slowDisk),
     isolate: ({ machine: { number }, forMs }) => this.cut((from, to) => (from === number) !== (to === number), forMs),
     'one-way': ({ machine, forMs, next }) => {
       const other = pick(this.cluster.used, next());

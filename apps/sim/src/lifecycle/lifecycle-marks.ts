@@ -19,6 +19,7 @@ const situations = [
   'protocol changed without a member',
   'new era entered with a snapshot',
   'started with misplaced files',
+  'slow leader handed over',
 ] as const;
 
 /** A coverage point of the lifecycle workloads. The names are keys of JSON reports, so they must not change. */

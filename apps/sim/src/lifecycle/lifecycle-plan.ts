@@ -18,6 +18,9 @@ const operatorKinds = ['add', 'add-absent', 'remove', 'replace', 'back-up'] as c
 /** Files of a data directory are away for one start, or for good. */
 const fileKinds = ['misplace-files', 'delete-files'] as const;
 
+/** A machine is slow for long enough to lose its leadership. */
+export const slowKinds = ['slow-process', 'slow-links', 'slow-disk'] as const;
+
 export const lifecycleKinds: readonly LifecycleKind[] = [
   ...passingKinds,
   ...lastingKinds,
@@ -25,9 +28,10 @@ export const lifecycleKinds: readonly LifecycleKind[] = [
   ...operatorKinds,
   'change-protocol',
   ...fileKinds,
+  ...slowKinds,
 ];
 export type LifecycleKind =
-  | (typeof passingKinds | typeof lastingKinds | typeof operatorKinds | typeof fileKinds)[number]
+  | (typeof passingKinds | typeof lastingKinds | typeof operatorKinds | typeof fileKinds | typeof slowKinds)[number]
   | 'bad-boot'
   | 'change-protocol';
 
@@ -44,6 +48,9 @@ export function parseKind(text: string): { readonly kind: LifecycleKind; readonl
   const [kind, step] = [lifecycleKinds.find((one) => one === first), steps.find((one) => one === second)];
   return kind === undefined || step !== second || rest.length > 0 ? undefined : { kind, step };
 }
+
+/** Members replace a slow leader after about eight seconds. */
+const slowMs = 10_000;
 
 /** A kind that is listed twice is drawn twice as often. */
 const firstFaults = ['flip', 'flip', 'flip', 'flip', 'lose', ...lastingKinds, ...operatorKinds] as const;
@@ -87,8 +94,8 @@ function drawActions(
   changesProtocol: boolean,
 ): readonly NodeAction[] {
   const actions: NodeAction[] = [];
-  const add = (kind: string, atMs: number): void => {
-    const forMs = Math.floor((0.2 + 12 * next() * next()) * electionTimeoutMs);
+  const add = (kind: string, atMs: number, leastMs = 0): void => {
+    const forMs = leastMs + Math.floor((0.2 + 12 * next() * next()) * electionTimeoutMs);
     actions.push({ id: Math.floor(next() * 1e6), atMs: Math.floor(atMs), kind, forMs });
   };
   for (let left = pick([0, 2, 5], next()); left > 0; left--) add(pick(passingKinds, next()), next() * next() * chaosMs);
@@ -105,5 +112,7 @@ function drawActions(
     add(next() < 0.8 ? 'change-protocol' : `change-protocol at ${pick(steps, next())}`, atMs);
   }
   for (const kind of fileKinds) if (next() < 0.4) add(kind, (0.2 + 0.8 * next()) * chaosMs);
+  if (chaosMs >= 2 * slowMs && next() < 0.25)
+    add(pick(slowKinds, next()), (0.1 + 0.9 * next() * next() * next()) * (chaosMs - slowMs), slowMs);
   return actions.toSorted((a, b) => a.atMs - b.atMs);
 }

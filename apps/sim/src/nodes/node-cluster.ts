@@ -294,6 +294,10 @@ export class NodeCluster {
     group.ledger.add({
       appended: (member) => this.noteActivity(member.id, 'wrote to the journal'),
       event: (_member, { type }) => void (type === 'fatal' && this.count('replica failed alone')),
+      transferring: (member) => {
+        const node = this.running.find(({ machine }) => machine === group.machineOf(member.id));
+        if (node?.context.meter.isYielding === true) this.count('slow node handed a group over');
+      },
       recovered: (_member, { snapshot }) => {
         if (snapshot !== undefined) this.count('replica of a group restored from its snapshot');
       },

@@ -28,6 +28,7 @@ export const nodeMarks = [
   'call failed as not applied',
   'call with an unknown outcome was applied',
   'write acknowledged without a directory leader',
+  'slow node handed a group over',
 ] as const;
 
 /** The coverage points that the heavy workloads add. */

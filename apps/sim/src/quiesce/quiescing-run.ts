@@ -31,8 +31,8 @@ export function quiesceObservers(scene: SimulationContext, counts: CoverageCount
  */
 function pauseDetector({ cluster, nemesis, plan, world }: SimulationContext): Observer {
   return {
-    struck({ kind, forMs }, target) {
-      if ((kind !== 'pause' && kind !== 'stall') || forMs <= plan.idleMs) return;
+    struck({ kind, forMs, amount, slows }, target) {
+      if ((kind !== 'pause' && kind !== 'stall') || (slows === undefined ? forMs : amount) <= plan.idleMs) return;
       nemesis.later(plan.idleMs, () => {
         if (cluster.member(target).process?.isPaused !== true) return;
         world.network.breakLinks((a, b) => (a === target || b === target) && Math.max(a, b) <= cluster.members.length);

@@ -1,12 +1,13 @@
 import { duration } from '../campaign/progress.ts';
 import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';
+import { slowLeaderMark } from '../slow-member.ts';
 import { describeCheckout } from './checkout.ts';
 import type { Report, ReportedFailure } from './report.ts';
 import { planCommandOf, unknownShare, viewCommandOf } from './report.ts';
 
 /** Formats a report for people. The verdict comes last, so that it ends up next to the shell prompt. */
 export function reportText(report: Report): string {
-  const parts = [head(report), faultLines(report), counts('situations reached', report.marks)];
+  const parts = [head(report), faultLines(report), ...slowMemberLines(report), counts('situations reached', report.marks)];
   if (report.marksNeverReached.length > 0) parts.push(['never reached:', ...report.marksNeverReached.map((mark) => `  ${mark}`)]);
   parts.push(['not covered by any plan:', ...report.restrictions.map((text) => `  ${text}`)]);
   if (report.config === undefined) parts.push(injectedBugLines(report));
@@ -37,6 +38,13 @@ function faultLines({ workload, drawn, faults }: Report): string[] {
   const others = Object.entries(drawn).filter(([kind]) => !(kind in faults));
   const lines = counts('faults that took effect, of those drawn', Object.fromEntries(effects));
   return others.length === 0 ? lines : [...lines, '', ...counts('also drawn', Object.fromEntries(others))];
+}
+
+function slowMemberLines({ drawn, marks }: Report): string[][] {
+  const seeds = drawn['slow-member'];
+  return seeds === undefined
+    ? []
+    : [[`a leader handed over in ${marks[slowLeaderMark] ?? 0} of the ${seeds} seeds with a slow member`]];
 }
 
 function counts(title: string, numbers: Readonly<Record<string, number | string>>): string[] {

@@ -157,9 +157,11 @@ function nodesProblem({ nodes = defaultNodes, nodeActions = [], lifecycle }: Pla
 function actionsProblem(actions: Plan['actions']): string | undefined {
   for (const [i, action] of actions.entries()) {
     if (!isRecord(action)) return `plan.actions[${i}] must be an object`;
-    const { kind, ...numbers } = action;
+    const { kind, slows, ...numbers } = action;
     if (!faultKinds.includes(kind))
       return `plan.actions[${i}].kind is ${JSON.stringify(kind)}, which is not a known kind of fault`;
+    if (slows !== undefined && !(['member', 'role'].includes(slows) && ['stall', 'delay', 'disk-slow'].includes(kind)))
+      return `plan.actions[${i}].slows must be member or role, in a fault of the kind stall, delay or disk-slow`;
     for (const name of ['atMs', 'member', 'peer', 'forMs', 'amount'] as const) {
       if (typeof numbers[name] !== 'number')
         return `plan.actions[${i}].${name} is ${JSON.stringify(numbers[name])}, but must be a number`;

@@ -51,8 +51,8 @@ function groupTracer(world: World, prefix: string, write: (line: TraceLine) => v
       else if (event.type === 'fatal') say(member, 'fatal', `${event.failure.code}: ${event.failure.text}`);
     },
     struck: (action, target) => {
-      const { kind, peer, forMs, amount } = action;
-      const text = `${kind} hits member ${target} (peer ${peer}, for ${forMs.toFixed(0)} ms, amount ${amount.toPrecision(4)})`;
+      const { kind, peer, forMs, amount, slows } = action;
+      const text = `${kind}${slows === undefined ? '' : ` (slow ${slows})`} hits member ${target} (peer ${peer}, for ${forMs.toFixed(0)} ms, amount ${amount.toPrecision(4)})`;
       write({ atMs: world.time.nowMs, who: 'world', what: 'fault', text, data: { kind, target, peer, forMs, amount } });
     },
     ended: (member, { how, code, text, exit }) =>

@@ -41,7 +41,14 @@ test.each([
   [
     'has a fixed leader',
     { abilities: { ...kind.abilities, failover: false } },
-    ['leadership transferred', 'snapshot installed while the leader changed', 'two leaders at once', duties, standby],
+    [
+      'leadership transferred',
+      'snapshot installed while the leader changed',
+      'two leaders at once',
+      duties,
+      standby,
+      'slow leader handed over',
+    ],
   ],
 ])('a report leaves out the points that a core cannot reach if it %s, unless another core can', (_what, declared, points) => {
   const own = { ...kind, ...declared };

@@ -19,6 +19,7 @@ import { delayLateMembers } from './late-member.ts';
 import { MemberChanges } from './member-changes.ts';
 import { actOnNetwork } from './network-actions.ts';
 import { SelfHealingCheck } from './self-healing.ts';
+import { slowMember } from './slow-member.ts';
 import { StaleDirectories } from './stale-directories/stale-directories.ts';
 import { Supervisor } from './supervisor.ts';
 
@@ -134,6 +135,7 @@ export class Nemesis implements FaultContext {
   private carryOut(action: Action, target: SimMember): boolean {
     // Permanent damage to a stale directory would vanish when the up-to-date disk is put back.
     if (diskDamagingKinds.has(action.kind) && target.record.isCopy) return false;
+    if (action.slows !== undefined) return slowMember(this, action, target);
     return (
       this.actOnProcess(action, target) ??
       this.actOnClock(action, target) ??

@@ -62,6 +62,7 @@ export class SimNetwork {
   /** The active partitions, by name. */
   private readonly blocks = new Map<string, (from: Machine, to: Machine) => boolean>();
   private readonly limits = new Map<string, BandwidthLimit>();
+  private readonly lateMs = new Map<Machine, number>();
   private readonly uplinks = new Map<Machine, Uplink>();
   private readonly connectionCounts = new Map<number, number>();
   /** The last frames between two machines, for replays. */
@@ -101,6 +102,11 @@ export class SimNetwork {
     this.reschedule();
   }
 
+  /** Delays every frame that a machine sends from now on by `ms` more than usual. */
+  delayFrom(machine: Machine, ms: number): void {
+    this.lateMs.set(machine, ms);
+  }
+
   isNarrow(from: Machine, to: Machine): boolean {
     if (this.limits.size === 0) return this.setup.faults.bandwidth < unlimited;
     return Math.min(this.linkBandwidth(from, to), this.sharedBandwidth(from)) < unlimited;
@@ -130,8 +136,9 @@ export class SimNetwork {
     for (const uplink of this.uplinks.values()) uplink.reschedule();
   }
 
-  /** Ends all partitions. */
+  /** Ends all partitions, and the delays of single machines. */
   heal(): void {
+    this.lateMs.clear();
     this.blocks.clear();
     for (const connection of this.connections) connection.reachChanged();
     this.reschedule();
@@ -202,7 +209,7 @@ export class SimNetwork {
   /** The one-way delay without jitter. */
   leastDelay(from: Machine, to: Machine): number {
     const { faults, distancesMs } = this.setup;
-    return faults.delayMs + (distancesMs?.[from - 1]?.[to - 1] ?? 0);
+    return faults.delayMs + (distancesMs?.[from - 1]?.[to - 1] ?? 0) + (this.lateMs.get(from) ?? 0);
   }
 
   /** Draws a one-way delay: the fixed delay plus exponentially distributed jitter. */

@@ -64,6 +64,11 @@ export interface Action {
   readonly forMs: number;
   /** A probability, a rate, or a number of bytes or calls, depending on the kind. */
   readonly amount: number;
+  /**
+   * Turns a `stall`, `delay` or `disk-slow` into a slow member: each of its repeated pauses, each frame that it sends or each of its
+   * syncs takes `amount` ms. With `role`, the fault moves on to whoever leads. Default: the ordinary fault of that kind.
+   */
+  readonly slows?: 'member' | 'role';
 }
 
 /** Faults that happen only on `datagram` links. */

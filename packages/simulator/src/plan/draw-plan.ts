@@ -10,6 +10,7 @@ import type { DiskPlan, Plan } from './plan.ts';
 import { withLoad } from './with-load.ts';
 import { withMemberChanges } from './with-member-changes.ts';
 import { withScenarios } from './with-scenarios.ts';
+import { withSlowMember } from './with-slow-member.ts';
 import { withStaleDirectories } from './with-stale-directories.ts';
 
 /** The arguments of {@link drawPlan}. */
@@ -74,7 +75,7 @@ export function drawPlan(chance: RandomSource, choice: PlanChoice): Plan {
   } as const;
   if (choice.calm === true) return { ...base, atlas: [], wipesMajority: false, enabled: [], actions: [] };
   const loaded = withLoad(chance, { ...base, actions: drawActions(chance, base) });
-  return withScenarios(chance, withMemberChanges(chance, withStaleDirectories(chance, loaded)));
+  return withSlowMember(chance, withScenarios(chance, withMemberChanges(chance, withStaleDirectories(chance, loaded))));
 }
 
 /**

@@ -25,7 +25,7 @@ export function shardPlan(plain: Plan): Plan {
   const shortened = (action: Action): Action => ({
     ...action,
     atMs: calmMs + action.atMs * (1 - calmMs / chaosMs),
-    forMs: action.forMs / 3,
+    forMs: action.slows === undefined ? action.forMs / 3 : action.forMs,
   });
   const wallJumps = Array.from({ length: voters + learners }, (_, i): Action => {
     return { atMs: next() * chaosMs, kind: 'wall-jump', member: i + 1, peer: 1, forMs: 0, amount: (next() - 0.5) * 1e8 };

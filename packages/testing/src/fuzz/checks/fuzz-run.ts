@@ -37,8 +37,8 @@ export class FuzzRun implements Workload {
   readonly commands: CommandRecord[] = [];
   readonly faults: { readonly atMs: number; readonly text: string }[] = [];
   readonly observer: Observer = {
-    struck: ({ kind, forMs }, target) => {
-      const text = `${kind}, n${target}${forMs > 0 ? `, for ${Math.round(forMs)} ms` : ''}`;
+    struck: ({ kind, forMs, slows }, target) => {
+      const text = `${kind}${slows === undefined ? '' : ` (slow ${slows})`}, n${target}${forMs > 0 ? `, for ${Math.round(forMs)} ms` : ''}`;
       this.faults.push({ atMs: this.nowMs, text });
     },
   };
