@@ -47,6 +47,8 @@ test('the old files are kept unchanged until the next repair, and both sides cou
   const [folder] = foldersOf(cluster, victim);
   before.delete('repair');
   expect(cluster.files(victim, `data/${folder}/`)).toEqual(before);
+  // Until the member has recorded this, the next repair keeps the folder as the last whole copy.
+  await untilLogged(cluster, victim, /all data has been copied/u);
   cluster.damage(victim, 'identity');
   cluster.start(victim);
   await cluster.verify();
