@@ -90,8 +90,10 @@ export function failReads(state: ZabState): void {
 function answer(state: ZabState, read: WaitingRead, index: Index | undefined, leased = false): void {
   const { member, incarnation, context } = read;
   if (member === 0) return reportRead(state, context, index, leased);
-  // The follower's session has ended. It has already failed these reads, and may follow another leader by now.
-  if (state.peerById.get(member)?.stage !== 'synced') return;
+  // A follower may ask before its ACK-LD has arrived. In any other stage its session has ended: it has already failed these reads, and
+  // may follow another leader by now.
+  const stage = state.peerById.get(member)?.stage;
+  if (stage !== 'synced' && stage !== 'new-leader') return;
   const reply = { epoch: state.currentEpoch, incarnation, context, confirmed: index !== undefined, index: index ?? 0 };
   send(state, member, 'control', { kind: 'sync-response', ...reply, ...(leased && { leased }) }, false);
 }
