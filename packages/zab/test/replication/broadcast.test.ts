@@ -364,3 +364,14 @@ test('a leader that steps down does not answer a sync over the new link of a fol
   while (lone.role === 'leader') lone.wake();
   expect(lone.sent('sync-response')).toEqual([]);
 });
+
+test('a leader answers the sync of a follower whose ACK-LD has not arrived yet', () => {
+  const lone = leaderOf();
+  lone.linkUp(2);
+  lone.hear(2, { kind: 'cepoch', acceptedEpoch: 1 });
+  lone.hear(2, { kind: 'ack-epoch', epoch: 1, counts: false, currentEpoch: 1, zxidEpoch: 1, zxidCounter: 1 });
+  lone.hear(2, { kind: 'sync', epoch: 1, incarnation: 1, context: 5 });
+  lone.drain();
+  lone.hear(1, { kind: 'pong', epoch: 1, readRound: 1 });
+  expect(lone.sent('sync-response')).toMatchObject([{ to: [2], message: { context: 5, confirmed: true, index: 1 } }]);
+});
