@@ -17,6 +17,22 @@ export function durabilityMark(sequence: number): Uint8Array {
   return mark;
 }
 
+/** Keeps the latest mark, so that a mark is encoded once for all links. */
+export class DurabilityMarks {
+  private mark: Uint8Array = new Uint8Array(0);
+  private sequence = 0;
+
+  prepend(sequence: number, chunks: readonly Uint8Array[]): readonly Uint8Array[] {
+    if (this.sequence !== sequence) {
+      this.sequence = sequence;
+      this.mark = durabilityMark(sequence);
+    }
+    const marked = [this.mark, chunks[0] as Uint8Array];
+    for (let i = 1; i < chunks.length; i++) marked.push(chunks[i] as Uint8Array);
+    return marked;
+  }
+}
+
 /** Returns the batch number in the mark that precedes a frame, or undefined if there is no mark. */
 export function readDurabilityMark(frame: Uint8Array): number | undefined {
   if (frame[0] !== 3 || frame.length < durabilityMarkBytes) return undefined;

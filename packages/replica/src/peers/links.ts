@@ -4,7 +4,7 @@ import type { PeerFeatures } from '../features/features.ts';
 import type { PeerAdmission } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';
 import { Exclusion, wipedReason } from './exclusion.ts';
-import { durabilityMark, durabilityMarkBytes, readDurabilityMark } from '../incarnations/durability-mark.ts';
+import { DurabilityMarks, durabilityMarkBytes, readDurabilityMark } from '../incarnations/durability-mark.ts';
 import { IncarnationHandshake } from '../incarnations/incarnation-handshake.ts';
 import { History } from './history.ts';
 import { LeaderWatch } from './leader-watch.ts';
@@ -40,8 +40,7 @@ export class Links<M> {
   private readonly tracker: IncarnationTracker<M>;
   private readonly gossip: IncarnationGossip<M>;
   private readonly exclusion: Exclusion<M>;
-  private mark: Uint8Array = new Uint8Array(0);
-  private marked = 0;
+  private readonly marks = new DurabilityMarks();
   private readonly byLink = new Map<LinkId, MemberLink>();
   private readonly byPeer = new Map<MemberId, MemberLink>();
   private readonly sentByKind = new Map<string, number>();
@@ -365,13 +364,7 @@ export class Links<M> {
     const sequence = this.member.options.storage.journal.sequence ?? 0;
     if (state?.sentSequence === undefined || state.sentSequence === sequence) return chunks;
     state.sentSequence = sequence;
-    if (this.marked !== sequence) {
-      this.marked = sequence;
-      this.mark = durabilityMark(sequence);
-    }
-    const marked = [this.mark, chunks[0] as Uint8Array];
-    for (let i = 1; i < chunks.length; i++) marked.push(chunks[i] as Uint8Array);
-    return marked;
+    return this.marks.prepend(sequence, chunks);
   }
 
   sendRuntime(link: LinkId, lane: Lane, message: RuntimeMessage, raw: readonly Uint8Array[], era = 0): void {

@@ -1,6 +1,7 @@
 import { encodeText, frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { CoreKind, Hello, LinkId, Transport } from '@quorate/interface';
 import { describe, expect, test, vi } from 'vitest';
+import type { Links } from '../../src/peers/links.ts';
 import { envelopeKinds, writeEnvelope } from '../../src/apply/envelope.ts';
 import { Cluster, kinds, type Node } from '../fixtures/cluster.ts';
 import { runtimeCodec } from '../fixtures/json-codec.ts';
@@ -365,13 +366,13 @@ describe('a network that repeats frames', () => {
 });
 
 test("a probe and its answer are no sign of the leader's life, unlike a poll", () => {
-  const cluster = new Cluster(kinds[0][1]).start();
+  const cluster = new Cluster(kinds[0]![1]).start();
   const leader = cluster.elected();
-  const { links } = cluster.follower().replica.parts;
+  const { links } = (cluster.follower().replica as unknown as { parts: { links: Links<unknown> } }).parts;
   const onFrame = vi.spyOn(links.watch, 'onFrame');
   const signs = [0, 1].map((round) => {
-    for (const kind of ['progress-asked', 'progress'])
-      links.frame(links.linkOf(leader.id), frameHead(frameTypes.runtime, 0, runtimeCodec.encode({ kind, round, applied: 0 })));
+    for (const kind of ['progress-asked', 'progress'] as const)
+      links.frame(links.linkOf(leader.id)!, frameHead(frameTypes.runtime, 0, runtimeCodec.encode({ kind, round, applied: 0 })));
     return onFrame.mock.calls.length;
   });
   expect(signs).toEqual([0, 2]);
