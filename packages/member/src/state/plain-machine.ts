@@ -1,19 +1,21 @@
-import { argumentError, ConsensusError, crc32, decodeText, encodeText } from '@quorate/interface';
-import type { AnswerReader, ApplySink, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
+import { crc32, decodeText, encodeText } from '@quorate/interface';
+import type { AnswerReader, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
 import { plainDeploys, type PlainDeploys } from './deploys/plain-deploys.ts';
 import { initialNamed, machineNameOf } from './initial-state.ts';
 import { plainProblem } from './plain-data.ts';
-import { advice, isPromise, jsonOf, textOf } from './plain-values.ts';
+import { advice, jsonOf, textOf } from './plain-values.ts';
 import { joined } from './joined.ts';
 import { PatchedState, type StateOwner } from './mutations/patched-state.ts';
 import { isPatch } from './mutations/patches/patch-format.ts';
-import { errorOfRefusal, type Refusal } from './mutations/refusals.ts';
 import { plainHash } from './plain-hash.ts';
-import type { Output, StateDefinition } from './state-definition.ts';
+import type { StateDefinition } from './state-definition.ts';
 import { plainGuards } from './memory/plain-guards.ts';
-import { isStackOverflow } from './memory/stack-trial.ts';
 import { PlainReads, readKind } from '../queries/plain-reads.ts';
 import { EarlyChecks } from './early-checks.ts';
+import { running } from './run-command.ts';
+
+export { decodeReply } from './answers.ts';
+export type { PlainEvent } from './run-command.ts';
 
 /** The state machine for a {@link StateDefinition}. `state()` returns the live state, which callers must not change. */
 export interface PlainMachine<State> extends StateMachine {
@@ -25,11 +27,6 @@ export interface PlainMachine<State> extends StateMachine {
    * another state. Call it before the state machine is used.
    */
   readonly adoptName: (stored: string) => boolean;
-}
-
-/** What a {@link PlainMachine} emits for each event. As text, it shares nothing with the state. */
-export interface PlainEvent {
-  readonly json: string;
 }
 
 /** The read request that fetches the whole state. */
@@ -106,36 +103,6 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   };
 }
 
-/** Returns the function that applies a command with the definition's `apply`. */
-function running<State extends object, Command>(
-  definition: Pick<StateDefinition<State, Command, unknown, never>, 'apply'>,
-  { rules, checks, timed, early }: Omit<PlainDeploys, 'hooks'> & { readonly early: EarlyChecks },
-): (state: State, ...given: Parameters<StateMachine['apply']>) => void {
-  let sink: ApplySink | undefined;
-  const output = outputTo(() => sink);
-  return (state, command, stamp, out) => {
-    rules.beforeCommand(command, stamp);
-    const typed = checks.typed(command, stamp);
-    sink = out;
-    let answer: Answer;
-    try {
-      const parsed = (typed ?? JSON.parse(decodeText(command) ?? '')) as Command;
-      const reply: unknown = timed('command', checks.nameOf(parsed), () => definition.apply(state, parsed, stamp, output));
-      // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
-      // a different moment on each member.
-      if (isPromise(reply)) return reply as void;
-      const checked = early.isDue(state) ? state : undefined;
-      answer = out.awaited ? answerOf(reply, checked) : {};
-    } catch (error) {
-      if (isStackOverflow(error)) throw error;
-      answer = { error: checks.threw(textOf(error), stamp) };
-    }
-    sink = undefined;
-    rules.afterCommand(state, stamp);
-    if (out.awaited) out.reply(encodeAnswer(answer));
-  };
-}
-
 interface WholeState extends Pick<StateOwner, 'install'> {
   readonly initial: string;
   version(): number;
@@ -170,29 +137,10 @@ function reading<State extends object>(reads: PlainReads<State>): Pick<PlainMach
   };
 }
 
-/** Returns the `out` of `apply`. An invalid event throws on every member, whether anyone listens or not, so that states stay equal. */
-function outputTo(current: () => ApplySink | undefined): Output {
-  return {
-    emit(event) {
-      const sink = current();
-      if (sink === undefined) throw argumentError('emit() was called after apply() had returned. Call it within apply().');
-      sink.emit({ json: jsonOf(event, 'event') } satisfies PlainEvent);
-    },
-  };
-}
-
 function stateJson(state: object): string {
   const problem = plainProblem(state, 'state');
   if (problem !== undefined) throw new TypeError(`${problem}. ${advice('state')}`);
   return JSON.stringify(state);
-}
-
-/** Wraps the reply to a command, or returns an error if the reply or the given state is not plain data. */
-function answerOf(reply: unknown, state: object | undefined): Answer {
-  const problem = plainProblem(reply, 'answer');
-  if (problem !== undefined) return { error: `The command took effect, but its ${problem}. ${advice('answer')}` };
-  const unfit = state && plainProblem(state, 'state');
-  return unfit === undefined ? { reply } : { error: `After this command ${unfit}. ${advice('state')}` };
 }
 
 /** Returns the methods with which the leader checks a command before it proposes it. */
@@ -223,32 +171,9 @@ function guarding<State extends object, Command>(
   };
 }
 
-interface Answer {
-  readonly reply?: unknown;
-  readonly error?: string;
-  readonly refusal?: Refusal;
-}
-
-/** A reply can exceed the longest string, which must fail only its caller. */
-function encodeAnswer(answer: Answer): Uint8Array {
-  try {
-    return encodeText(JSON.stringify(answer));
-  } catch (error) {
-    return encodeText(JSON.stringify({ error: `The command took effect, but its reply cannot be encoded: ${textOf(error)}` }));
-  }
-}
-
 /** Encodes a command as JSON. Throws `E_USAGE` if it is not plain data. */
 export function encodeCommand(command: unknown): Uint8Array {
   return encodeText(jsonOf(command, 'command'));
-}
-
-/** Decodes the reply to a command. Throws `E_STATE_MACHINE` if `apply` threw. */
-export function decodeReply(bytes: Uint8Array): unknown {
-  const { reply, error, refusal } = JSON.parse(decodeText(bytes) ?? '') as Answer;
-  if (error !== undefined)
-    throw refusal ? errorOfRefusal(error, refusal) : new ConsensusError('E_STATE_MACHINE', error, 'unknown');
-  return reply;
 }
 
 /** Copies the result of a read, so that the caller owns it. */
