@@ -58,7 +58,7 @@ describe('flags beside own parts', () => {
     snapshot-count max-request-bytes log-format log-level log-outputs cors host-whitelist insecure cert-file key-file trusted-ca-file
     client-cert-auth client-cert-allowed-hostname client-crl-file client-cert-file client-key-file auto-tls peer-auto-tls
     peer-client-cert-auth cipher-suites tls-min-version tls-max-version preferred-leaders
-    scrub-interval self-repair self-repair-wiped`.split(/\s+/u);
+    keep-slow-leader scrub-interval self-repair self-repair-wiped`.split(/\s+/u);
 
   test('every flag is ignored, refused, or independent of the parts', () => {
     const classified = [...Object.keys(ignored), ...Object.keys(refused), ...independent];
