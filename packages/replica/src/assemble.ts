@@ -113,7 +113,9 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands() || proposals.holdsCommands());
   const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
   const captures = new StateCapture<M>(services);
-  const divergence = comparesStates(options) ? new Divergence<M>({ captures, ...services }) : undefined;
+  const divergence = comparesStates(options)
+    ? new Divergence<M>({ captures, transfers: membership.leadership.transfers, ...services })
+    : undefined;
   const all = {
     divergence,
     driver,
@@ -199,8 +201,10 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
     engineWatch,
   });
   const isJoining = (): boolean => later().membership.joining.isActive;
-  const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice: () => later().membership.joiningAdvice() });
-  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads });
+  const joiningAdvice = (): string => later().membership.joiningAdvice();
+  const awaitsVersion = (now: number): boolean => later().versions.holdsReads(now);
+  const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice, awaitsVersion });
+  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads, proposals });
   const commands = { clock, forwarding, proposals, ...deploys };
   return { member, features, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
 }

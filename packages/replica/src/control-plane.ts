@@ -1,5 +1,6 @@
 import { DrainingLink } from './commands/draining-link.ts';
 import type { Components, Uses } from './components.ts';
+import type { NewFields } from './deploys/new-fields.ts';
 import type { UpgradeTrials } from './deploys/upgrade-trials.ts';
 import type { Member } from './member.ts';
 import type { Membership } from './membership/membership.ts';
@@ -25,6 +26,7 @@ interface ControlParts<M> {
   readonly membership: Uses<Membership<M>, 'leadership' | 'adoptApplied' | 'proceed'>;
   readonly eras: Uses<Eras<M>, 'proceed'> | undefined;
   readonly trials: Uses<UpgradeTrials<M>, 'work'> | undefined;
+  readonly newFields: Uses<NewFields<M>, 'proceed'> | undefined;
   readonly draining: DrainingLink<M>;
   readonly catchUp: Uses<CatchUp<M>, 'proceed'>;
   readonly removed: Uses<RemovedMembers<M>, 'proceed'>;
@@ -76,6 +78,7 @@ export class ControlPlane<M> {
     const { startup, links, versions, membership } = this.parts;
     startup.proceed();
     links.history.proceed();
+    this.parts.newFields?.proceed();
     versions.proceed(now);
     this.parts.time.proceed(now);
     membership.proceed(now);

@@ -2,8 +2,16 @@
 export { counterAfterRecovery } from './apply/fencing-tokens.ts';
 export { Interpreter } from './apply/interpreter.ts';
 export { ReplyCollector } from './apply/reply-collector.ts';
-export { applicationKey } from './deploys/application.ts';
-export type { Application, ApplicationContext, FrozenHash, Patches, RefusalReason } from './deploys/application.ts';
+export { applicationKey, applicationOf } from './deploys/application.ts';
+export type {
+  Application,
+  ApplicationContext,
+  FrozenHash,
+  Patches,
+  RefusalReason,
+  Shape,
+  TrialResult,
+} from './deploys/application.ts';
 export { checkWakeUps } from './check-wake-ups.ts';
 export { reportCertificates } from './member-runtime.ts';
 export type { CallLimit, CallMemory } from './memory/call-limit.ts';
@@ -16,7 +24,7 @@ export type { MemoryLevel } from './memory/memory-use.ts';
 export { isHistoryId } from './peers/history-id.ts';
 export { isJoinRefusal, isMembersOnlyRefusal } from './older-releases/refusal-texts.ts';
 export { readRefusal } from './peers/refusal-fields.ts';
-export { announces, withFeatures } from './features/hello-features.ts';
+export { announces, joinFeatures, withFeatures } from './features/hello-features.ts';
 export type { Refusal } from './membership/plan-change.ts';
 export type { Contacts, RepairCheck, RepairHandler } from './membership/repair-handler.ts';
 export { targetRoleOf } from './membership/steps.ts';

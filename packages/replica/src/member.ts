@@ -23,6 +23,7 @@ import type { ReplicaCounters, ReplicaState } from './replica-status.ts';
 import { ReplicaShare } from './sharing/replica-share.ts';
 import { ResourcePool } from './sharing/shared-resources.ts';
 import type { Deliver } from './commands/waiters.ts';
+import { applicationOf, type Patches } from './deploys/application.ts';
 import { MemoryGate } from './memory/memory-gate.ts';
 import { reportedEpoch } from './eras/era.ts';
 import { Protocols } from './eras/protocols.ts';
@@ -59,6 +60,10 @@ export class SharedState<M> {
   readonly counters: Required<ReplicaCounters> = newCounters();
   readonly protocols: Readonly<Protocols<M>>;
   readonly machine: Readonly<GuardedMachine<M>>;
+  /** Defined for a plain state. */
+  readonly patches: Patches | undefined;
+  /** The members that could not apply a patch, as of the last comparison of states. */
+  readonly failedMembers: Set<MemberId> = new Set();
   readonly memory: MemoryGate<M> = new MemoryGate(this);
   readonly roster: Readonly<Roster<M>>;
   readonly diskHealth: Readonly<DiskHealth<M>>;
@@ -95,6 +100,7 @@ export class SharedState<M> {
     this.post = wiring.post;
     this.protocols = new Protocols(this, options);
     this.machine = new GuardedMachine(this);
+    this.patches = applicationOf(options.stateMachine)?.patches;
     this.roster = new Roster(this, wiring.rosterChanged);
     this.diskHealth = new DiskHealth(this, wiring);
     this.share = options.shared instanceof ResourcePool ? new ReplicaShare(this, options.shared) : undefined;
@@ -217,6 +223,12 @@ export class SharedState<M> {
     if (state === 'running') return undefined;
     const code = state === 'created' || state === 'starting' ? 'E_NOT_READY' : 'E_STOPPED';
     return this.error(code, `this member is ${state}.${advice}`, 'not-applied');
+  }
+
+  /** Returns the error for callers while this member's state is known to be wrong. */
+  stateProblem(): ConsensusError | undefined {
+    const text = this.patches?.failure;
+    return text === undefined ? undefined : this.error('E_NOT_READY', text, 'not-applied');
   }
 
   /** True if this member is the leader and accepts proposals. */

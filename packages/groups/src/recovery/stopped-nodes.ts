@@ -10,6 +10,7 @@ import type {
   StateMachine,
   StoredMember,
 } from '@quorate/interface';
+import type { PlainMachine } from '@quorate/member/assembly';
 import { DirectoryMachine } from '../directory/directory-machine.ts';
 import type { DirectoryView } from '../directory/records.ts';
 import type { GroupId } from '../identifiers.ts';
@@ -87,7 +88,7 @@ export class StoppedNodes {
     const replicas: StoredReplica[] = [];
     for (const { node, path, identity, storage, description } of this.held.get(id) ?? []) {
       const written = description.stateMachine.name;
-      if (written !== options.machine.name)
+      if (written !== options.machine.name && (options.machine as Partial<PlainMachine<object>>).adoptName?.(written) !== true)
         throw thrown(failure('E_SERVICE', `${name} holds ${written}, not ${options.machine.name}. Use the nodes' program.`, 78));
       const replica = yield* openReplica(node, storage.storageOf(description.member));
       const own = options.machineAt?.(path);

@@ -11,7 +11,14 @@ import type {
   TransportHandlers,
 } from '@quorate/interface';
 import { advice, scaledWaitMs, splitCode } from '@quorate/interface/internal';
-import { announces, isJoinRefusal, isMembersOnlyRefusal, readRefusal, withFeatures } from '@quorate/replica/internal';
+import {
+  announces,
+  isJoinRefusal,
+  isMembersOnlyRefusal,
+  joinFeatures,
+  readRefusal,
+  withFeatures,
+} from '@quorate/replica/internal';
 import type { KnownCluster } from '../repair/known-cluster.ts';
 import { anonymousHello, canFollow, withHistory } from './join-cluster.ts';
 import type { AssignedIdentity } from './join-cluster.ts';
@@ -138,7 +145,7 @@ export function pause(host: Host, delayMs: number): Promise<void> {
 }
 
 function handlersOf(
-  { name, peerUrls, token, otherProtocols }: IdentityRequest,
+  { name, peerUrls, token, otherProtocols, onMachineName }: IdentityRequest,
   { protocol, stateMachine, asLearner = false, repair, known }: Petition,
   receive: (answer: Answer) => void,
 ): TransportHandlers {
@@ -151,20 +158,23 @@ function handlersOf(
   return {
     self: 0,
     hello: runtimeCodec.encode(
-      withFeatures({
-        ...anonymousHello,
-        clusterId: repair?.clusterId ?? '',
-        protocol,
-        machine,
-        ...(known?.history !== undefined && { history: known.history }),
-        presence: { name, peerUrls, configId: 0, ...(asLearner && { joinsAsLearner: true }) },
-        join: {
-          token,
-          ...(repair && {
-            repair: { cause: repair.cause, member: repair.member, ...(known?.lives && { witnessed: { known: known.lives } }) },
-          }),
+      withFeatures(
+        {
+          ...anonymousHello,
+          clusterId: repair?.clusterId ?? '',
+          protocol,
+          machine,
+          ...(known?.history !== undefined && { history: known.history }),
+          presence: { name, peerUrls, configId: 0, ...(asLearner && { joinsAsLearner: true }) },
+          join: {
+            token,
+            ...(repair && {
+              repair: { cause: repair.cause, member: repair.member, ...(known?.lives && { witnessed: { known: known.lives } }) },
+            }),
+          },
         },
-      }),
+        joinFeatures(stateMachine),
+      ),
     ),
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);
@@ -182,6 +192,7 @@ function handlersOf(
     },
     frame(_link, bytes) {
       const answer = answerIn(bytes, peerUrls);
+      if (typeof answer === 'object' && admitted?.machine !== undefined) onMachineName?.(admitted.machine.name);
       receive(typeof answer === 'object' ? withHistory(answer, admitted) : answer);
     },
     // The first release takes the request for a native client that has dialled the wrong port, and later ones take a repair

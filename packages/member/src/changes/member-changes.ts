@@ -153,7 +153,7 @@ export class MemberChanges implements ReplicaObserver {
   }
 
   /** Returns the source of `watch`. By default the first state of each is linearizable, so that it never shows replayed history. */
-  sourceOf(state: () => object, localBarrier: () => Promise<unknown>): StateSource {
+  sourceOf(isReadable: () => boolean, localBarrier: () => Promise<unknown>): StateSource {
     const passLocally = (): Promise<boolean> =>
       localBarrier().then(
         () => true,
@@ -164,18 +164,19 @@ export class MemberChanges implements ReplicaObserver {
       );
     return {
       clock: this.clock,
-      run: (work) => this.slices.run(() => (this.isStopped ? undefined : work())),
-      states: (stop, level) => this.#states(state, stop, level === 'linearizable' ? () => this.#catchUp(stop) : passLocally),
+      run: (work) => this.slices.run(() => (this.isStopped || !isReadable() ? undefined : work())),
+      states: (stop, level) => this.#states(stop, level === 'linearizable' ? () => this.#catchUp(stop) : passLocally),
     };
   }
 
-  #states(state: () => object, stop: AbortSignal, barrier: () => Promise<boolean>): NextState {
+  #states(stop: AbortSignal, barrier: () => Promise<boolean>): NextState {
     let seen: number | undefined;
     return async () => {
       if (seen === undefined && !(await barrier())) return undefined;
       while (seen === this.revision) if (!(await this.#wait(this.changed, stop))) return undefined;
       seen = this.revision;
-      return state();
+      // The selector takes the state when it runs, because the defaults of new fields make it a copy in part.
+      return {};
     };
   }
 

@@ -26,7 +26,7 @@ export function watchState<Value>(
   selector: (state: object) => Value,
   options: WatchOptions | undefined,
   source: StateSource,
-  machine?: object,
+  machine?: { state(): object },
 ): AsyncIterableIterator<Value> {
   const level = options?.consistency ?? 'linearizable';
   checkReadLevel(level);
@@ -39,7 +39,8 @@ export function watchState<Value>(
         await throttle.ready(stop);
         const state = await next();
         if (state === undefined || stop.aborted) return undefined;
-        const select = (): typeof last => (stop.aborted ? undefined : { text: answerText(selector(readOnly(state, machine))) });
+        const select = (): typeof last =>
+          stop.aborted ? undefined : { text: answerText(selector(readOnly(machine?.state() ?? state, machine))) };
         const selected = await source.run(() => throttle.run(select));
         if (selected === undefined || (last !== undefined && selected.text === last.text)) continue;
         const { text } = (last = selected);

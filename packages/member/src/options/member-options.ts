@@ -273,6 +273,7 @@ const rules = {
 const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
   defaults: {
     version: 1,
+    initialVersion: undefined,
     upgrade: undefined,
     prepare: undefined,
     queries: undefined,
@@ -288,6 +289,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     apply: { type: 'function' },
     queries: { words: 'an object of functions', accepts: isObject },
     version: { wholeFrom: 1 },
+    initialVersion: { wholeFrom: 1 },
     upgrade: { type: 'function' },
     prepare: { type: 'function' },
     trial: { oneOf: [true, false] },
@@ -299,6 +301,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
   contradictions(state) {
     const problem = plainProblem(state.initial, 'state');
     const problems = problem === undefined ? [] : [`${problem.replace('state', 'state.initial')} (only JSON values are allowed)`];
+    if ((state.initialVersion ?? 1) > (state.version ?? 1)) problems.push('state.initialVersion must not exceed state.version');
     for (const name of ['apply', 'upgrade', 'prepare'] as const)
       if (/Async|Generator/u.test(Object.prototype.toString.call(state[name])))
         problems.push(`state.${name} must be a synchronous function, but is async`);

@@ -4,9 +4,8 @@ const maxShownLength = 100;
 const prefixLength = 80;
 
 /**
- * Builds the state machine's name, which includes the initial state. Members with different initial states would diverge, and so
- * would a member that replays its log after the initial state was edited. With different names, such data is refused like that of
- * any other state machine.
+ * Builds the state machine's name, which includes the initial state. Commands are replayed onto that state, so a program that has them must
+ * refuse the data and the peers of any other.
  */
 export function machineNameOf(name: string, initial: string): string {
   const isShort = initial.length <= maxShownLength;
@@ -19,9 +18,15 @@ export function machineNameOf(name: string, initial: string): string {
  * has only the checksum of a long state.
  */
 export function initialNamed(stored: string, name: string, initial: string): string | undefined {
+  const original = initialIn(stored, name);
+  return original !== undefined && sorted(original) === sorted(initial) ? original : undefined;
+}
+
+/** Returns the JSON of the initial state in a state machine's name, or undefined if the name has only its checksum. */
+export function initialIn(stored: string, name: string): string | undefined {
   const original = stored.slice(`${name} from `.length);
   try {
-    return machineNameOf(name, original) === stored && sorted(original) === sorted(initial) ? original : undefined;
+    return machineNameOf(name, original) === stored && typeof JSON.parse(original) === 'object' ? original : undefined;
   } catch {
     // The name does not end with JSON.
     return undefined;

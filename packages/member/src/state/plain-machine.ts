@@ -1,30 +1,31 @@
-import { crc32, decodeText, encodeText } from '@quorate/interface';
+import { ConsensusError, crc32, decodeText, encodeText } from '@quorate/interface';
 import type { AnswerReader, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
 import { plainDeploys, type PlainDeploys } from './deploys/plain-deploys.ts';
-import { initialNamed, machineNameOf } from './initial-state.ts';
+import { CurrentState } from './current-state.ts';
 import { plainProblem } from './plain-data.ts';
 import { advice, jsonOf, textOf } from './plain-values.ts';
 import { joined } from './joined.ts';
-import { PatchedState, type StateOwner } from './mutations/patched-state.ts';
+import { PatchedState } from './mutations/patched-state.ts';
 import { isPatch } from './mutations/patches/patch-format.ts';
 import { plainHash } from './plain-hash.ts';
 import type { StateDefinition } from './state-definition.ts';
 import { plainGuards } from './memory/plain-guards.ts';
 import { PlainReads, readKind } from '../queries/plain-reads.ts';
 import { EarlyChecks } from './early-checks.ts';
+import { isPreludeCommand } from './shape/prelude.ts';
 import { running } from './run-command.ts';
 
 export { decodeReply } from './answers.ts';
 export type { PlainEvent } from './run-command.ts';
 
-/** The state machine for a {@link StateDefinition}. `state()` returns the live state, which callers must not change. */
+/** The state machine for a {@link StateDefinition}. `state()` returns the live state with the defaults of new fields, which callers must not change. */
 export interface PlainMachine<State> extends StateMachine {
   state(): State;
   /** Tells the replica which reads may take long, so that it paces them. */
   readonly readKind?: (request: Uint8Array) => 'query' | 'state' | undefined;
   /**
-   * Takes over the name of existing data, if only the key order of its initial state differs. Returns false if the data belongs to
-   * another state. Call it before the state machine is used.
+   * Takes over the name of existing data, whose initial state may differ in its key order, and with mutations in any way.
+   * Returns false if the data belongs to another state. Call it before the state machine is used.
    */
   readonly adoptName: (stored: string) => boolean;
 }
@@ -36,87 +37,73 @@ export const wholeState: Uint8Array = encodeText('state');
 export function plainMachine<State extends object, Command, Reply, Event extends object = object>(
   definition: StateDefinition<State, Command, Reply, Event>,
 ): PlainMachine<State> {
-  const initial = JSON.stringify(definition.initial);
-  let state = JSON.parse(initial) as State;
-  let stateVersion = 1;
+  const current: CurrentState<State> = new CurrentState(definition, { rules: () => rules, onChange: () => reads.changed() });
+  const { shape } = current;
   const early = new EarlyChecks();
-  let name = machineNameOf(definition.name, initial);
-
-  const install = (restored: object, json: string, version = stateVersion): void => {
-    reads.changed();
-    early.restored(json.length);
-    [state, stateVersion] = [restored as State, version];
-    rules.restored(state, json);
-  };
-  const patches = new PatchedState(definition, {
-    state: () => state,
-    install,
-    threw: (what, stamp): string => checks.threw(what, stamp),
-    timed: (command, run): Uint8Array => timed('mutation', checks.nameOf(command), run),
-  });
-  const { rules, checks, timed, hooks }: PlainDeploys = plainDeploys(definition, () => ({ state, from: stateVersion }), patches);
+  const patches = new PatchedState(definition, current, (command, run): Uint8Array =>
+    timed('mutation', checks.nameOf(command), run),
+  );
+  const { rules, checks, timed, hooks }: PlainDeploys = plainDeploys(definition, current, patches);
   const run = running(definition, { rules, checks, timed, early });
 
-  const text = (): Uint8Array => encodeText(stateJson(state));
-  const versioned = () => [state, stateVersion] as const;
+  const view = (): State => {
+    if (patches.failure !== undefined) throw new ConsensusError('E_NOT_READY', patches.failure, 'not-applied');
+    return shape.view(current.state);
+  };
+  const text = (): Uint8Array => encodeText(stateJson(view()));
+  const versioned = () => [view(), current.shapeVersion] as const;
   const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, patches });
 
   const upgrade = (version: number): void => {
-    if (stateVersion >= version) return;
-    reads.changed();
-    const change = (): void => {
-      while (definition.upgrade !== undefined && stateVersion < version) definition.upgrade(state, ++stateVersion);
-      rules.afterUpgrade(state);
-    };
-    patches.upgrade(version, definition.upgrade === undefined && patches.history === 'patches' ? undefined : change);
-    stateVersion = version;
+    if (current.version >= version) return;
+    current.changed();
+    const isKept = definition.upgrade === undefined && patches.history === 'patches';
+    patches.upgrade(version, isKept ? undefined : () => current.migrate(version));
+    current.version = version;
   };
 
   return {
     get name() {
-      return name;
+      return shape.name;
     },
-    adoptName(stored) {
-      const ordered = stored === name ? initial : initialNamed(stored, definition.name, initial);
-      if (ordered !== undefined && stored !== name) [name, state] = [stored, JSON.parse(ordered) as State];
-      return ordered !== undefined;
-    },
+    adoptName: (stored) => current.adoptName(stored),
     versionActivated: upgrade,
     compareStates: definition.compareStates ?? true,
     usesTime: definition.usesTime,
-    stateHashInSteps: () => plainHash(state),
+    stateHashInSteps: () => plainHash(current.state),
     version: definition.version ?? 1,
-    state: () => state,
+    state: view,
     ...hooks,
-    ...guarding(definition, () => state, { rules, checks, patches }),
+    ...guarding(definition, () => current.state, { rules, checks, patches }),
     apply(command, stamp, out) {
       upgrade(stamp.version ?? 1);
-      reads.changed();
+      current.changed();
       if (isPatch(command)) return patches.apply(command, stamp, out);
+      if (shape.isBlank) current.leaveBlank();
       patches.leave('commands');
       patches.hasRunCommands = true;
-      return run(state, command, stamp, out);
+      return run(current.state, command, stamp, out);
     },
     ...reading(reads),
-    stateHash: () => crc32(text(), 0),
-    ...snapshotting(patches, { initial, install, version: () => stateVersion, text: () => rules.noted(state, stateJson(state)) }),
+    stateHash: () => crc32(encodeText(stateJson(current.state)), 0),
+    ...snapshotting(current, { patches, rules, early }),
   };
 }
 
-interface WholeState extends Pick<StateOwner, 'install'> {
-  readonly initial: string;
-  version(): number;
-  text(): string;
-}
-
 /** A state that patches change is written and read in slices, and any other state as one text. */
-function snapshotting(patches: PatchedState, whole: WholeState): Pick<StateMachine, 'snapshot' | 'restore'> {
+function snapshotting<State extends object>(
+  current: CurrentState<State>,
+  { patches, rules, early }: Pick<PlainDeploys, 'rules'> & { readonly patches: PatchedState; readonly early: EarlyChecks },
+): Pick<StateMachine, 'snapshot' | 'restore'> {
+  const text = (): string => rules.noted(current.state, stateJson(current.state), current.shape.noted(false));
   return {
-    snapshot: () => ({ ...(patches.snapshot() ?? chunkReader(encodeText(whole.text()))), version: whole.version() }),
+    snapshot: () => ({ ...(patches.snapshot() ?? chunkReader(encodeText(text()))), version: current.version }),
     restore(version = 1) {
       const sink = textSink((json) => {
-        whole.install(JSON.parse(json) as object, json, version);
-        patches.leave(json === whole.initial ? 'empty' : 'commands');
+        current.restore(json, version);
+        early.restored(json.length);
+        patches.failure = undefined;
+        patches.leave(current.shape.isBlank ? 'empty' : 'commands');
       });
       return patches.restore(sink, version);
     },
@@ -153,9 +140,9 @@ function guarding<State extends object, Command>(
   return {
     ...guards,
     prepare(given, stamp) {
-      if (isPatch(given)) throw new TypeError('a command must be JSON');
-      const patch = patches.prepare(given, stamp as Stamp);
+      const patch = isPatch(given) ? undefined : patches.prepare(given, stamp as Stamp);
       if (patch !== undefined) return patch;
+      if (isPatch(given) || isPreludeCommand(given)) throw new TypeError('a command must be JSON');
       let command = given;
       if (definition.prepare !== undefined || checks.types !== undefined) {
         const text = decodeText(given) ?? '';

@@ -8,10 +8,12 @@ import type { Queries } from '../queries/query-types.ts';
 export interface StateDefinition<State extends object, Command, Reply, Event extends object = object, Q = Queries<State>> {
   readonly name: string;
   /**
-   * The state before the first command. Like `name`, it identifies the data: a directory or peer with a different initial state
-   * is refused (`E_SERVICE`). The order of keys counts only if its JSON has more than 100 characters. To change the shape of an existing state, use `upgrade`.
+   * The state before the first command. With mutations it may be edited: a new field appears with its default, and stored values stay as they
+   * are. With commands it identifies the data like `name`, so a directory or peer with a different initial state is refused (`E_SERVICE`).
    */
   readonly initial: State;
+  /** The version whose shape `initial` has, at most `version`. A new cluster runs only the later steps of `upgrade`. Default 1. */
+  readonly initialVersion?: number;
   /**
    * Changes the state and returns the reply. It must not use clocks, random numbers or I/O: `stamp` has the cluster's time. If it throws,
    * the caller gets the error, but changes made before the throw remain: check first, then change. The leader first tries a command on a
@@ -49,7 +51,8 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
   readonly version?: number;
   /**
    * Migrates the state in place from `version - 1` to `version`. It runs at the log entry that activates that version, and before
-   * that on a copy, so it must change nothing else. If it throws there or returns a new state, the version is not activated.
+   * that on a copy, so it must change nothing else. If it throws there, returns a new state or is not deterministic, the
+   * version is not activated.
    */
   upgrade?(state: State, version: number): void;
   /**

@@ -1,6 +1,7 @@
 import { checkCallback, checkCallOptions } from '@quorate/interface';
 import type { ReadReport, Stamp } from '@quorate/interface';
 import type { ExecuteOptions, MemberCalls, ReadOptions } from '@quorate/replica';
+import { applicationOf } from '@quorate/replica/internal';
 import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
 import type { Observers } from '../changes/observe-replica.ts';
 import { watchState } from '../changes/watch.ts';
@@ -75,7 +76,7 @@ export function stateMemberOf(
     decodeReply(await member.execute(encodeCommand(command), options));
   const timed = timedOf(machine);
   const source = changes.sourceOf(
-    () => machine.state(),
+    () => applicationOf(machine)?.patches.failure === undefined,
     () => member.read(nothing, { consistency: 'local' }),
   );
   return closable({

@@ -4,8 +4,8 @@ import { readStored } from '../bootstrap/stored-member.ts';
 import type { PlainMachine } from './plain-machine.ts';
 
 /**
- * Gives the state machine of the state `name` the key order of the data in a storage. Returns a failure if the initial state was
- * edited in any other way. Other problems of the storage are left for the start to report.
+ * Gives the state machine of the state `name` the name of the data in a storage. Returns a failure if the initial state was
+ * edited in a way that it cannot follow. Other problems of the storage are left for the start to report.
  */
 export async function adoptStoredName(
   machine: PlainMachine<object>,
@@ -16,7 +16,8 @@ export async function adoptStoredName(
   const written = isFailure(stored) ? undefined : stored.owner?.machine?.name;
   if (written?.startsWith(`${name} from `) !== true || machine.adoptName(written)) return undefined;
   const what = `the data was created with another initial state: it holds the state machine ${written}, but this program runs the state machine ${machine.name}`;
-  const advice = 'If you edited state.initial, undo that and use state.version and state.upgrade instead';
+  const advice =
+    'If you edited state.initial, undo that and use state.version and state.upgrade instead, or first move to mutations';
   const order = written.includes('… (CRC-32 ')
     ? ' In an initial state of more than 100 characters, the order of the keys counts too.'
     : '';

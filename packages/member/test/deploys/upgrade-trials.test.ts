@@ -77,8 +77,9 @@ describe.each(protocols)('an upgrade that fails on %s', (_, core) => {
     await cluster.world.until(() => seen.length > 0);
     const sent: Promise<unknown>[] = [];
     for (let i = 0; i < 100; i++, await cluster.advance(0.05)) sent.push(cluster.get('b').execute({ email: `${i}` } as never));
-    expect(seen.slice(2)).toEqual(times(4, seen[2]));
     await cluster.world.run(Promise.all(sent));
+    // After the followers' first trials come the leader's two, the followers' second ones if the state has changed, and the upgrades.
+    expect([5, 7].map((count) => times(count, seen[2]))).toContainEqual(seen.slice(2));
   });
 
   it('lets a new cluster serve', async () => {
@@ -103,7 +104,7 @@ describe('a trial', () => {
     let step = steps.next();
     while (step.done !== true) step = steps.next();
     expect(state).toEqual({ ...create(), more: more() });
-    return step.value;
+    return step.value.problem;
   }
 
   it.each<[string, Parameters<typeof problemOf>[0]]>([

@@ -40,7 +40,7 @@ const notes = defineState({ ...base, mutations: functions });
 const memberOf = (cluster: Deployed, name: string) => cluster.get(name) as unknown as MemberOf<typeof notes>;
 const draw = { type: 'draw' } as const;
 
-/** Rejects every fifth run of proposals, so that the patches after it have no base. */
+/** Rejects every third run of proposals, so that the patches after it have no base. */
 function rejecting(kind: CoreKind<unknown>): CoreKind<unknown> {
   let count = 0;
   const create: typeof kind.create = (setup) => {
@@ -48,7 +48,7 @@ function rejecting(kind: CoreKind<unknown>): CoreKind<unknown> {
     const [step, drain] = [core.step.bind(core), core.drain.bind(core)];
     const rejected: ReturnType<typeof drain>['rejected'][number][] = [];
     core.step = (input, now) => {
-      if (input.type !== 'propose' || ++count % 5 !== 0) step(input, now);
+      if (input.type !== 'propose' || ++count % 3 !== 0) step(input, now);
       else rejected.push({ first: input.run.firstId, count: input.run.count, reason: 'not-ready' });
     };
     core.drain = (now) => {

@@ -96,7 +96,9 @@ test('an upgrade that differs is reported without a command', async () => {
   await cluster.execute('a', { add: 5 });
   for (const name of 'abc') {
     await cluster.world.run(cluster.get(name).close());
-    const upgrade = (state: Counter): void => void (state.other = Number(name === 'a'));
+    // The trials cannot find an upgrade that differs only once it is activated.
+    const upgrade = (state: Counter): void =>
+      void (state.other = Number(name === 'a' && cluster.get(name).status().machine.versionInForce > 1));
     await cluster.open(name, { state: { ...counter, version: 2, upgrade } });
     await cluster.world.advance(3000);
   }

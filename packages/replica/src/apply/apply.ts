@@ -14,6 +14,7 @@ import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
 import { type Repeat, replyToRepeat } from './repeated-commands.ts';
+import { invalidReply, unconfirmed } from './reply-problems.ts';
 import { ReplyCollector } from './reply-collector.ts';
 import { encodeSessionId } from './session-id.ts';
 import type { SessionTable } from './session-table.ts';
@@ -366,7 +367,8 @@ export class Apply<M> {
   }
 
   private answerRepeat(verdict: Repeat, sequence: number): void {
-    const reply = replyToRepeat(this.member, this.interpreter, verdict, this.waiters.isUnknown(sequence));
+    const reply =
+      unconfirmed(this.member) ?? replyToRepeat(this.member, this.interpreter, verdict, this.waiters.isUnknown(sequence));
     if (reply instanceof ConsensusError) this.waiters.answer(sequence, reply, undefined);
     else this.answer(sequence, reply);
   }
@@ -426,10 +428,9 @@ export class Apply<M> {
 
   /** Delivers the state machine's reply to the caller, or an error if the reply was invalid. */
   private answerRun(sequence: number, result: Uint8Array): void {
-    const { problem } = this.collector;
-    if (problem === undefined) return this.answer(sequence, result);
-    const text = `apply of the state machine ${this.member.options.stateMachine.name} ${problem}. The command took effect. Fix the state machine's reply.`;
-    this.waiters.answer(sequence, this.member.error('E_STATE_MACHINE', text, 'unknown'), undefined);
+    const error = unconfirmed(this.member) ?? invalidReply(this.member, this.collector.problem);
+    if (error === undefined) this.answer(sequence, result);
+    else this.waiters.answer(sequence, error, undefined);
   }
 
   /**

@@ -1,6 +1,7 @@
 import { failure, isFailure, machineMismatchText, payloadOf } from '@quorate/interface';
 import type { EntryBatch, MachineName, Recovered } from '@quorate/interface';
 import { EnvelopeReader, envelopeKinds, timePosition } from './envelope.ts';
+import { readsDataOf } from '../deploys/application.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 
@@ -32,7 +33,7 @@ export class DataOwner<M> {
     const { options, identity } = this.member;
     const { stateMachine } = options;
     const written = recovered.snapshot?.stateMachine;
-    if (written !== undefined && written !== stateMachine.name) throw this.refusal(`the state machine ${written}`);
+    if (written !== undefined && !readsDataOf(stateMachine, written)) throw this.refusal(`the state machine ${written}`);
     this.isOwnerProven = written !== undefined;
     if (identity?.machine !== undefined || stateMachine.recognizes === undefined) return done();
     this.inspectRun(recovered, 0, done);

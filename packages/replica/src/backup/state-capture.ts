@@ -47,7 +47,7 @@ export class StateCapture<M> {
 
   private refusal(evenIfJoining: boolean): ConsensusError | undefined {
     const { member, membership } = this.parts;
-    const notRunning = member.notRunning();
+    const notRunning = member.notRunning() ?? member.stateProblem();
     if (notRunning !== undefined) return notRunning;
     if (membership.joining.isActive && !evenIfJoining)
       return member.error(

@@ -3,7 +3,7 @@ import type { Forward, RoleChange, Stamp } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds, EnvelopeReader } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';
-import type { Patches } from '../deploys/application.ts';
+import { applicationOf, type Patches } from '../deploys/application.ts';
 import type { Features } from '../features/features.ts';
 import type { Member } from '../member.ts';
 import type { PeerLinks } from '../peers/links.ts';
@@ -103,7 +103,9 @@ export class PatchProposals<M> {
   ): Uint8Array | ConsensusError {
     const { member, apply } = this.parts;
     const { reader, patches } = this;
-    const obstacle = patches.isOpen ? undefined : this.obstacle();
+    if (patches.failure !== undefined)
+      return member.error('E_STATE_MACHINE', `The leader reports: ${patches.failure}`, 'not-applied');
+    const obstacle = patches.isOpen ? this.shapeObstacle() : this.obstacle();
     if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
     invariant(patches.isOpen && reader.read(envelope) === 'ok', 'only a valid command joins a chain that has begun');
     const claim = claimOf(reader);
@@ -134,6 +136,13 @@ export class PatchProposals<M> {
 
   private obstacle(): string | undefined {
     return this.patches.history === 'patches' ? undefined : this.parts.features.entryObstacle('patches');
+  }
+
+  private shapeObstacle(): string | undefined {
+    const { versionInForce, options } = this.parts.member;
+    const shape = this.patches.history === 'empty' ? applicationOf(options.stateMachine)?.shape : undefined;
+    if (shape === undefined || shape.initialVersion <= versionInForce) return undefined;
+    return `the state is new, and the leader's initial has the shape of version ${shape.initialVersion}, but version ${versionInForce} is active. Try again when all members have the newer version.`;
   }
 
   private claim(key: string | number, number: number): () => void {

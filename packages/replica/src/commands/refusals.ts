@@ -96,7 +96,7 @@ export class Refusals<M> {
   refuseNew(bytes: number, urgent: boolean): ConsensusError | undefined {
     const { member, apply, waiters } = this.parts;
     const { limits } = member.options;
-    const notRunning = member.notRunning();
+    const notRunning = member.notRunning() ?? (urgent ? undefined : member.stateProblem());
     if (notRunning !== undefined) return this.refuse(notRunning.code, textOf(notRunning));
     if (member.diskHealth.isStalled) return this.refuse('E_NO_LEADER', stalledAdvice);
     if (bytes > limits.commandBytes)

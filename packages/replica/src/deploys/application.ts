@@ -14,11 +14,39 @@ export interface Application {
   readonly callTypes: readonly string[];
   /** True while the operator may want to replay the log in another way, so that no early snapshot may replace the log. */
   needsLog(): boolean;
-  /** Upgrades a copy of the current state in a few steps, and returns why that has failed. */
-  tryUpgrade(version: number): Iterator<undefined, string | undefined>;
+  /** Upgrades a copy of the current state in steps. */
+  tryUpgrade(version: number): Iterator<undefined, TrialResult>;
   readonly patches: Patches;
+  readonly shape: Shape;
   /** Called once, before the replica starts. */
   attach(context: ApplicationContext): void;
+}
+
+/** Has neither field if there was nothing to run. */
+export interface TrialResult {
+  readonly problem?: string;
+  /** The hashes of the state before and after the upgrade. */
+  readonly hashes?: readonly [before: number, after: number];
+}
+
+/** How the program's `initial` relates to the stored state. Only a program with mutations may have edited it. */
+export interface Shape {
+  /** True until the first command. Each member then has its own program's `initial`. */
+  readonly isBlank: boolean;
+  readonly initialVersion: number;
+  /** True if the state machine's name holds the whole initial state of the data. */
+  readonly isInName: boolean;
+  /** True if no entry in this member's log builds on the initial state of the data. */
+  isSelfContained: boolean;
+  readonly needsSnapshot: boolean;
+  /** True if this program has fields that no patch has stored. */
+  readonly needsPatch: boolean;
+  /** True if the name of another state machine differs from this one's only in an initial state that may be edited. */
+  isAlike(name: string): boolean;
+  /** Like `isAlike`, for a peer, which may replay this member's log onto its own initial state. */
+  admits(name: string): boolean;
+  /** Describes an edit of `initial` that needs a version. */
+  warning(): string | undefined;
 }
 
 /** Lets the log hold what a command did on the leader, instead of the command. The state machine's `apply` gets the patches. */
@@ -33,6 +61,10 @@ export interface Patches {
   readonly restoresOneText: boolean;
   /** True while `prepare` returns patches, each on top of those that were proposed. Any other change of the state ends such a chain. */
   readonly isOpen: boolean;
+  /** Set once a patch did not fit the state, until the state is replaced or imposed on the others. It is the text for callers. */
+  failure: string | undefined;
+  /** The command whose patch runs no mutation, and only stores new fields. */
+  readonly preludeCommand: Uint8Array;
   readonly pendingBytes: number;
   /** The heap that the chain holds for its pending patches. */
   readonly heldBytes: number;
@@ -72,6 +104,11 @@ export interface ApplicationContext {
   readonly recordCall: RecordCall;
   /** Returns the error with which `apply` stops this member, because its code cannot follow the log. */
   versionError(text: string): Error;
+  /** The same for data that this program's `initial` does not fit. */
+  serviceError(text: string): Error;
+  patchFailed(text: string): void;
+  /** Called when the known fields have changed. */
+  wake(): void;
   /** Returns the name of a member whose program is known to lack a type of command. */
   memberLacking(type: string): string | undefined;
   /** True if no member runs a release before Preview 5. */
@@ -82,4 +119,9 @@ export interface ApplicationContext {
 
 export function applicationOf(machine: object): Application | undefined {
   return (machine as { readonly [applicationKey]?: Application })[applicationKey];
+}
+
+/** True if a state machine can take the snapshots that were written under a name. */
+export function readsDataOf(machine: { readonly name: string }, name: string): boolean {
+  return name === machine.name || applicationOf(machine)?.shape.isAlike(name) === true;
 }

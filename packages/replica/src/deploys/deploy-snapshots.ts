@@ -79,8 +79,9 @@ export class DeploySnapshots<M> {
 
   private get isNeeded(): boolean {
     const { apply, snapshots } = this.parts;
-    const codeRanAt = this.application.patches.hasRunCommands ? apply.changedAt : this.activatedAt;
-    return codeRanAt > (snapshots.current?.index ?? 0) && !this.application.needsLog();
+    const { patches, shape } = this.application;
+    const codeRanAt = patches.hasRunCommands || shape.needsSnapshot ? apply.changedAt : this.activatedAt;
+    return codeRanAt > (snapshots.current?.index ?? 0) && !this.application.needsLog() && patches.failure === undefined;
   }
 
   private write(): void {

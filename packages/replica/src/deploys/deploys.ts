@@ -1,15 +1,18 @@
 import { failure } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import type { Uses } from '../components.ts';
+import { comparesStates } from '../features/feature-table.ts';
 import type { Features } from '../features/features.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { commandIdDiskMark } from '../older-releases/implied-features.ts';
 import { applicationOf } from './application.ts';
 import { DeploySnapshots, type DeploySnapshotParts } from './deploy-snapshots.ts';
+import { type NewFieldParts, NewFields } from './new-fields.ts';
 import { type TrialParts, UpgradeTrials } from './upgrade-trials.ts';
 
 type DeployParts<M> = DeploySnapshotParts<M> &
+  NewFieldParts<M> &
   TrialParts<M> & {
     readonly member: Member<M>;
     readonly apply: Uses<Apply<M>, 'commandIds'>;
@@ -19,7 +22,10 @@ type DeployParts<M> = DeploySnapshotParts<M> &
 export interface Deploys<M> {
   readonly deploySnapshots: DeploySnapshots<M> | undefined;
   readonly trials: UpgradeTrials<M> | undefined;
+  readonly newFields: NewFields<M> | undefined;
 }
+
+const replaceAdvice = ' With compareStates: false that cannot be told, so remove this member, and add it again without its data.';
 
 /** Connects an application to its member, and creates the components that protect its deploys. Other state machines get none. */
 export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
@@ -31,6 +37,12 @@ export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
     warn,
     recordCall: member.userTime.calls.recorder(application.name, application.callTypes, member.options.limits.sliceMs, warn),
     versionError: (text) => new MemberStop(failure('E_VERSION', text, 70)),
+    serviceError: (text) => new MemberStop(failure('E_SERVICE', text, 78)),
+    patchFailed(text) {
+      member.log('error', `E_STATE_MACHINE: ${text}${comparesStates(member.options) ? '' : replaceAdvice}`);
+      member.request();
+    },
+    wake: () => member.wakeControl(),
     memberLacking: (type) => features.memberLacking(type),
     // Commands with ids came with Preview 5.
     allHavePreview5: () => features.entryObstacle('commandIds') === undefined,
@@ -38,6 +50,7 @@ export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
   });
   return {
     deploySnapshots: application && new DeploySnapshots<M>(parts, application),
+    newFields: application?.patches.areMade === true ? new NewFields<M>(parts, application) : undefined,
     trials: application && new UpgradeTrials<M>(parts, application),
   };
 }

@@ -6,7 +6,8 @@ import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
-import type { Application } from './application.ts';
+import type { Application, TrialResult } from './application.ts';
+import { decodeHashes, encodeHashes, TrialResults } from './trial-results.ts';
 
 export interface TrialParts<M> {
   readonly member: Member<M>;
@@ -21,13 +22,16 @@ type TrialMessage = Extract<RuntimeMessage, { kind: 'upgrade-trial' }>;
 interface Attempt {
   readonly version: number;
   readonly role: RoleChange | undefined;
-  readonly index: Index;
+  index: Index;
   readonly begunMs: number;
   /** The peers that have yet to answer. The leader's own trial begins when there are none. */
   readonly awaited: Set<MemberId>;
   /** When to ask the peers again, or after a failure, when to begin anew. */
   dueMs: number;
   outcome: 'open' | 'passed' | 'failed';
+  readonly results: TrialResults;
+  /** Set once the leader holds commands back, so that all states are equal. `awaited` then holds the peers that try again. */
+  heldAtMs?: number;
 }
 
 /** A trial on this member. Its steps begin once the state has reached `index`. */
@@ -42,6 +46,7 @@ interface Trial {
 const askAgainMs = 2000;
 /** A command may repair what a trial has failed on. The pause before the next trial is a multiple of the time that the last one took. */
 const pause = { factor: 100, minMs: 5000, maxMs: 300_000 };
+const clockTickMs = 2;
 const maxProblemLength = 1000;
 
 /**
@@ -63,7 +68,10 @@ export class UpgradeTrials<M> {
   get controlDeadlineMs(): number {
     const { attempt } = this;
     if (attempt === undefined) return Number.POSITIVE_INFINITY;
-    const hasWork = attempt.outcome === 'failed' ? this.parts.apply.changedAt > attempt.index : attempt.awaited.size > 0;
+    const hasWork =
+      attempt.outcome === 'failed'
+        ? this.parts.apply.changedAt > attempt.index
+        : attempt.awaited.size > 0 || (attempt.results.ownRuns > 0 && this.trial === undefined);
     return hasWork ? attempt.dueMs : Number.POSITIVE_INFINITY;
   }
 
@@ -72,7 +80,8 @@ export class UpgradeTrials<M> {
   }
 
   get holdsCommands(): boolean {
-    return this.attempt?.awaited.size === 0 && !this.hasFailed;
+    const { attempt } = this;
+    return (attempt?.awaited.size === 0 || attempt?.heldAtMs !== undefined) && !this.hasFailed;
   }
 
   get hasFailed(): boolean {
@@ -96,23 +105,21 @@ export class UpgradeTrials<M> {
     const isDue = now >= this.controlDeadlineMs;
     if (this.attempt?.version !== version || this.attempt.role !== member.role || (this.hasFailed && isDue)) this.cancel();
     const attempt = (this.attempt ??= this.begin(version, now));
-    if (now >= this.controlDeadlineMs) {
-      attempt.dueMs = now + askAgainMs;
-      for (const peer of attempt.awaited) this.send(peer, { kind: 'upgrade-trial', version, index: attempt.index });
-    }
-    if (attempt.outcome === 'open' && this.holdsCommands && this.trial?.asker !== member.options.self)
-      this.prepare(member.options.self, version, attempt.index);
+    if (attempt.outcome === 'open' && this.trial?.asker !== member.options.self) this.advance(attempt, now);
     if (attempt.outcome !== 'passed') return false;
+    this.failed = undefined;
     this.cancel();
     return true;
   }
 
-  receive(from: MemberId, { version, index, problem }: TrialMessage): void {
+  receive(from: MemberId, { version, index, problem }: TrialMessage, raw: Uint8Array): void {
     const { attempt, trial } = this;
     if (problem === undefined) {
       if (trial?.asker !== from || trial.index !== index || trial.version !== version) this.prepare(from, version, index);
-    } else if (attempt?.version === version && attempt.index === index && attempt.awaited.delete(from) && problem !== '')
-      this.fail(from, version, problem);
+    } else if (attempt?.version === version && attempt.index === index && attempt.awaited.delete(from)) {
+      if (problem === '') attempt.results.add(from, decodeHashes(raw));
+      else this.fail(from, version, problem);
+    }
   }
 
   /** Runs a step of this member's trial. Called once per turn, after entries were applied. */
@@ -121,18 +128,68 @@ export class UpgradeTrials<M> {
     const { trial, attempt } = this;
     if (trial === undefined) return;
     const { asker, version, index, steps } = trial;
+    const isOwn = asker === member.options.self;
     // The leader's copy must include the commands that it had proposed before it began to hold commands back.
-    const isDraining = asker === member.options.self && (member.needsDrain || apply.applied < (member.core?.status().last ?? 0));
+    const isDraining = isOwn && (member.needsDrain || apply.applied < (member.core?.status().last ?? 0));
     if (isDraining || apply.applied < index) return;
-    const { done, value } = steps.next();
-    if (done !== true) return member.request();
-    this.trial = undefined;
-    const problem = value?.slice(0, maxProblemLength);
-    if (problem === undefined) this.failed = undefined;
-    else this.fail(member.options.self, version, problem);
-    if (asker !== member.options.self) this.send(asker, { kind: 'upgrade-trial', version, index, problem: problem ?? '' });
-    else if (attempt?.outcome === 'open') attempt.outcome = 'passed';
+    if (isOwn && attempt !== undefined && attempt.heldAtMs === undefined) this.hold(attempt);
+    const step = steps.next();
     member.request();
+    if (step.done !== true) return;
+    this.trial = undefined;
+    const problem = step.value.problem?.slice(0, maxProblemLength);
+    if (problem !== undefined) this.fail(member.options.self, version, problem);
+    else if (!isOwn) this.failed = undefined;
+    if (!isOwn) this.send(asker, { kind: 'upgrade-trial', version, index, problem: problem ?? '' }, step.value);
+    else if (attempt?.outcome === 'open') this.ran(attempt, step.value);
+  }
+
+  /** Has the peers try again if commands have changed the state since their trials. */
+  private hold(attempt: Attempt): void {
+    const { member, apply } = this.parts;
+    attempt.heldAtMs = member.now();
+    attempt.dueMs = Number.POSITIVE_INFINITY;
+    if (apply.changedAt <= attempt.index) return;
+    attempt.index = apply.applied;
+    for (const peer of attempt.results.peers) attempt.awaited.add(peer);
+    this.ask(attempt);
+  }
+
+  private ran(attempt: Attempt, { hashes }: TrialResult): void {
+    const { member } = this.parts;
+    const now = member.now();
+    attempt.results.addOwn(hashes, now - (attempt.heldAtMs ?? now));
+    if (hashes === undefined) attempt.outcome = 'passed';
+    // Commands wait, so a peer that lags is left out. A second run begins later than the first, so that it reads another time.
+    const waitMs = attempt.awaited.size > 0 ? (member.protocols.core.electionTimeoutMs ?? 1000) / 2 : clockTickMs;
+    attempt.dueMs = now + (attempt.results.ownRuns === 1 ? waitMs : 0);
+  }
+
+  private advance(attempt: Attempt, now: number): void {
+    const { member } = this.parts;
+    const { results, awaited, version } = attempt;
+    if (attempt.heldAtMs === undefined && awaited.size > 0) {
+      if (now < attempt.dueMs) return;
+      attempt.dueMs = now + askAgainMs;
+      return this.ask(attempt);
+    }
+    if (results.ownRuns > 0 && awaited.size === 0) attempt.dueMs = Math.min(attempt.dueMs, now + clockTickMs);
+    if (results.ownRuns > 0 && now < attempt.dueMs) return;
+    awaited.clear();
+    const { config } = member.roster;
+    const problem = results.problem((id) => memberName(config, id));
+    if (problem === undefined && results.needsOwnRun) return this.prepare(member.options.self, version, attempt.index);
+    if (problem !== undefined && config.members.length > 1) return this.fail(member.options.self, version, problem);
+    if (problem !== undefined)
+      member.log(
+        'warn',
+        `version ${version} of ${this.application.name} is activated, but a cluster would refuse it: ${problem}`,
+      );
+    attempt.outcome = 'passed';
+  }
+
+  private ask({ awaited, version, index }: Attempt): void {
+    for (const peer of awaited) this.send(peer, { kind: 'upgrade-trial', version, index });
   }
 
   private begin(version: number, now: number): Attempt {
@@ -142,16 +199,25 @@ export class UpgradeTrials<M> {
     const awaited = new Set(
       peers.filter((peer) => features.has(peer, 'upgradeTrials') && member.roster.info(peer) !== undefined),
     );
-    return { version, role: member.role, index: apply.applied, begunMs: now, awaited, dueMs: now, outcome: 'open' };
+    return {
+      version,
+      role: member.role,
+      index: apply.applied,
+      begunMs: now,
+      awaited,
+      dueMs: now,
+      outcome: 'open',
+      results: new TrialResults(),
+    };
   }
 
   private prepare(asker: MemberId, version: number, index: Index): void {
     this.trial = { asker, version, index, steps: this.application.tryUpgrade(version) };
   }
 
-  private send(peer: MemberId, message: TrialMessage): void {
+  private send(peer: MemberId, message: TrialMessage, { hashes }: TrialResult = {}): void {
     const link = this.parts.links.linkOf(peer);
-    if (link !== undefined) this.parts.links.sendRuntime(link, 'control', message, []);
+    if (link !== undefined) this.parts.links.sendRuntime(link, 'control', message, encodeHashes(hashes));
   }
 
   private fail(on: MemberId, version: number, problem: string): void {

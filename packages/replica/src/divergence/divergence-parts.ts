@@ -1,3 +1,4 @@
+import type { MemberId } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Uses } from '../components.ts';
@@ -16,6 +17,7 @@ export interface DivergenceParts<M> {
   readonly catchUp: Uses<CatchUp<M>, 'isDone'>;
   readonly proposals: Uses<Proposals<M>, 'submit'>;
   readonly snapshots: Uses<Snapshots<M>, 'doing' | 'calls'>;
+  readonly transfers: { start(to: MemberId, now: number): unknown };
   readonly captures: { restored(): void };
   readonly comparison: { forget(): void };
 }

@@ -1,9 +1,13 @@
 import type { ConsensusError, MemberId, StateCheck, StateRepair } from '@quorate/interface';
 import { Difference } from './difference.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
+import { type Comparison, sourceOfHealing } from './healing.ts';
 import { RepairCall } from './repair-call.ts';
 import { repairSteps, RepairTarget, type SendRepair } from './repair-target.ts';
 import { StateChecks } from './state-checks.ts';
+
+const healingMs = 60_000;
+const imposeAdvice = 'Start all members. If that does not help, call imposeState on the member whose state is to be kept.';
 
 /** Finds and ends differences between the members' states. Both stop the applying of entries, so a repair suspends the comparisons. */
 export class Divergence<M> {
@@ -13,14 +17,22 @@ export class Divergence<M> {
   private call: RepairCall<M> | undefined;
   private target: RepairTarget<M> | undefined;
   private token = 0;
+  /** Why this member could not heal itself, as last logged. */
+  private obstacle: string | undefined;
 
   constructor(parts: DivergenceParts<M>) {
     this.parts = parts;
     this.difference = new Difference(parts.member);
-    if (parts.member.options.stateMachine.compareStates === true) this.checks = new StateChecks(parts, this.difference);
+    if (parts.member.options.stateMachine.compareStates === true)
+      this.checks = new StateChecks(parts, this.difference, (comparison) => this.heal(comparison));
   }
 
-  impose(isCanceled: () => boolean, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void {
+  impose(
+    isCanceled: () => boolean,
+    deadlineMs: number,
+    done: (error: ConsensusError | undefined) => void,
+    only?: readonly MemberId[],
+  ): void {
     const { member } = this.parts;
     const refusal = member.notRunning('') ?? this.refusal();
     if (refusal !== undefined) return done(refusal);
@@ -28,7 +40,7 @@ export class Divergence<M> {
       this.call = undefined;
       member.deliver(done, 0, error, undefined);
     };
-    const request = { deadlineMs, isCanceled, send: this.sender(), nextToken: () => ++this.token, done: finish };
+    const request = { only, deadlineMs, isCanceled, send: this.sender(), nextToken: () => ++this.token, done: finish };
     this.call = new RepairCall(this.parts, request);
     member.schedule();
   }
@@ -37,6 +49,7 @@ export class Divergence<M> {
   proceed(now: number): void {
     if (this.parts.member.state !== 'running') return this.giveUpAll();
     this.call?.proceed(now);
+    if (this.parts.member.failedMembers.size > 0) this.handOver(now);
     if (this.target?.isOver(now) === true) this.release();
     if (this.target === undefined) this.checks?.proceed(now);
     else this.target.proceed();
@@ -59,6 +72,7 @@ export class Divergence<M> {
     this.target.take(message, raw);
     if (step !== repairSteps.store) return;
     // All members have replaced their states.
+    this.obstacle = undefined;
     this.difference.forget();
     this.parts.comparison.forget();
   }
@@ -67,6 +81,27 @@ export class Divergence<M> {
     this.checks?.reset();
     this.release();
     this.call?.fail('E_STOPPED', 'this member has stopped. Start it, and repeat the call.');
+  }
+
+  /** A leader that cannot heal itself makes way for a voter that can run mutations. */
+  private handOver(now: number): void {
+    const { member, transfers } = this.parts;
+    if (member.leading && this.obstacle !== undefined && member.patches?.failure !== undefined) transfers.start(0, now);
+  }
+
+  /** Every member gets the same comparison, and does its own part. */
+  private heal(comparison: Comparison): void {
+    const { member } = this.parts;
+    const { failed } = comparison;
+    const { self } = member.options;
+    const source = sourceOfHealing(comparison, member.roster.config);
+    const warn = (error?: ConsensusError): void =>
+      error && member.log('warn', `this member's state was not passed to those that could not apply a patch: ${error.message}`);
+    if (source === self && this.call === undefined) this.impose(() => false, member.now() + healingMs, warn, failed);
+    if (!failed.includes(self) || typeof source !== 'string') return;
+    if (source !== this.obstacle)
+      member.log('error', `E_STATE_MACHINE: this member cannot replace its state by itself, because ${source}. ${imposeAdvice}`);
+    this.obstacle = source;
   }
 
   private refusal(): ConsensusError | undefined {

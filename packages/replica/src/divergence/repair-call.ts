@@ -10,6 +10,8 @@ import type { DivergenceParts } from './divergence-parts.ts';
 import { repairSteps, type SendRepair } from './repair-target.ts';
 
 interface Request {
+  /** The members that could not apply a patch, if only they are to take the state. */
+  readonly only?: readonly MemberId[] | undefined;
   readonly deadlineMs: number;
   readonly send: SendRepair;
   readonly nextToken: () => number;
@@ -42,7 +44,13 @@ export class RepairCall<M> {
     this.request = request;
     // Commands wait while the members find a common index, so one that hangs or lags must not use up the whole timeout.
     this.deadlineMs = Math.min(request.deadlineMs, member.now() + member.options.limits.requestTimeoutMs / 2);
-    this.links = new Map(member.roster.config.members.map(({ id }) => [id, links.linkOf(id)]));
+    this.links = new Map(this.members.map((id) => [id, links.linkOf(id)]));
+  }
+
+  private get members(): readonly MemberId[] {
+    const { roster, options } = this.parts.member;
+    const { only } = this.request;
+    return only === undefined ? roster.config.members.map(({ id }) => id) : [options.self, ...only];
   }
 
   answered(from: MemberId, { step, token, value }: StateRepair): void {
@@ -77,7 +85,9 @@ export class RepairCall<M> {
   private obstacle(now: number): readonly [ConsensusErrorCode, string] | undefined {
     const { member, links, features } = this.parts;
     if (this.request.isCanceled()) return ['E_ABORTED', 'the caller stopped waiting.'];
-    for (const { id } of member.roster.config.members) {
+    if (this.request.only !== undefined && member.patches?.failure !== undefined)
+      return ['E_STATE_MACHINE', 'this member has failed to apply a patch too.'];
+    for (const id of this.members) {
       if (id === member.options.self) continue;
       const [name, link] = [this.nameOf(id), links.linkOf(id)];
       if (link === undefined || link !== this.links.get(id))

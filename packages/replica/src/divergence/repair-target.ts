@@ -79,6 +79,9 @@ export class RepairTarget<M> {
       captures.restored();
       member.log('info', `this member has taken the state of ${member.roster.info(this.source)?.name} at entry ${this.index}`);
     }
+    // The source's state is the right one from now on.
+    if (member.patches !== undefined) member.patches.failure = undefined;
+    member.observer?.upgraded();
     apply.stopAt(Number.POSITIVE_INFINITY);
     return 'done';
   }

@@ -83,6 +83,8 @@ export class Successors<M> {
     if (problem !== undefined) return problem;
     poll.ask(now);
     const name = memberName(roster.config, id);
+    if (member.failedMembers.has(id))
+      return { code: 'E_NOT_CAUGHT_UP', text: `${name} could not apply a patch. See its log, or choose another voter.` };
     if (poll.hasSlowDisk(id))
       return {
         code: 'E_NOT_CAUGHT_UP',

@@ -16,7 +16,7 @@ import { advice, majority } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
 import { stalledReason } from '../disk-health/disk-health.ts';
 import type { Features } from '../features/features.ts';
-import { announces, withFeatures } from '../features/hello-features.ts';
+import { announces, mayDiffer, withFeatures } from '../features/hello-features.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
@@ -189,7 +189,7 @@ export class PeerAdmission<M> {
     if (hello.minVersion > wireVersion || hello.maxVersion < wireVersion) {
       return `E_VERSION: no common wire version (got=${hello.minVersion}-${hello.maxVersion}, allowed=${wireVersion}). Upgrade the older side.`;
     }
-    if (hello.machine !== undefined && !isSameMachine(hello.machine, this.own)) {
+    if (hello.machine !== undefined && !isSameMachine(hello.machine, this.own) && !mayDiffer(hello, options)) {
       return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, ${advice.separateClusters.operator}.`;
     }
     if (hello.join !== undefined)

@@ -116,7 +116,7 @@ export class PeerMessages<M> implements LinkListener {
         this.parts.time.receive(message);
         return true;
       case 'upgrade-trial':
-        this.parts.trials?.receive(peer, message);
+        this.parts.trials?.receive(peer, message, raw);
         return true;
       case 'members':
       case 'change-asked':

@@ -23,6 +23,7 @@ interface Readiness<M> {
   readonly links: Pick<Links<M>, 'handshakes' | 'causes'>;
   isJoining(): boolean;
   joiningAdvice(): string;
+  awaitsVersion(now: number): boolean;
 }
 
 /** A read that a caller requests. */
@@ -69,6 +70,7 @@ interface Round {
  * any read rate.
  */
 const maxRoundsInFlight = 64;
+const versionPollMs = 5;
 
 /**
  * Serves reads of the state machine. Local reads are answered at once, and session reads once their index is applied. The
@@ -170,6 +172,10 @@ export class Reads<M> {
   flush(now: number): void {
     if (this.gathered.length === 0 || now < this.holdUntilMs || this.rounds.length >= maxRoundsInFlight) return;
     const { member } = this;
+    if (this.readiness.awaitsVersion(now)) {
+      this.holdUntilMs = now + versionPollMs;
+      return;
+    }
     if (member.options.readFrom === 'quorum' && this.mayServe) {
       // Barriers must confirm the leader, so they go to the leader even with quorum reads.
       const reads = this.gathered.filter(({ request }) => request !== undefined);
@@ -260,6 +266,8 @@ export class Reads<M> {
   private run(query: PendingRead, method: ReadReport['method']): void {
     const { member } = this;
     const request = query.request as Uint8Array;
+    const problem = member.stateProblem();
+    if (problem !== undefined) return this.fail(query, problem);
     this.served[method] = (this.served[method] ?? 0) + 1;
     try {
       query.onServed?.({ method, index: this.apply.visible });

@@ -39,7 +39,7 @@ export class SnapshotCalls<M> {
 
   begin(index: Index, deadlineMs: number, done: SnapshotDone): void {
     const { member } = this;
-    const notRunning = member.notRunning('');
+    const notRunning = member.notRunning('') ?? member.stateProblem();
     if (notRunning !== undefined) return done(notRunning, undefined);
     if (this.calls.length >= maxCalls)
       return done(member.error('E_OVERLOADED', 'too many calls wait for a snapshot. Try again later.', 'not-applied'), undefined);

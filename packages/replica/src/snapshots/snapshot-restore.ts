@@ -2,6 +2,7 @@ import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotSink, StateMachine } from '@quorate/interface';
 import { upgradeAdvice } from '../apply/machine-problems.ts';
 import type { Checkpoints } from '../checkpoints/checkpoints.ts';
+import { readsDataOf } from '../deploys/application.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { guardInstall } from '../memory/install-guard.ts';
@@ -44,7 +45,7 @@ export class SnapshotRestore<M> {
     this.meta = meta;
     this.done = done;
     const { stateMachine, host } = member.options;
-    if (meta.stateMachine !== stateMachine.name) throw new MemberStop(foreign(meta, stateMachine.name));
+    if (!readsDataOf(stateMachine, meta.stateMachine)) throw new MemberStop(foreign(meta, stateMachine.name));
     if (meta.version > stateMachine.version) throw new MemberStop(newer(meta, stateMachine));
     this.setting = setting;
     this.decoder = new SnapshotDecoder(host.crc32, (bytes) => this.target?.write(bytes));

@@ -98,7 +98,8 @@ export class SnapshotServe<M> {
       return;
     }
     const meta = snapshots.known.get(request.id);
-    if (meta === undefined) {
+    // The state may have been wrong long before a patch showed that.
+    if (meta === undefined || member.patches?.failure !== undefined) {
       this.deny(link, stream);
       return;
     }

@@ -161,7 +161,8 @@ export class Snapshots<M> {
   isDue(): boolean {
     const { member, apply } = this;
     const entries = apply.applied - this.lastIndex;
-    if (this.restoring !== undefined || this.marks.length > 0 || apply.midCommand) return false;
+    if (this.restoring !== undefined || this.marks.length > 0 || apply.midCommand || member.patches?.failure !== undefined)
+      return false;
     if (member.state !== 'running') return this.isFinal && this.calls.isDue;
     const earlyAtMs = this.guard.earlySnapshotAtMs(entries > 0);
     if (Number.isFinite(earlyAtMs) && member.now() >= earlyAtMs) return true;

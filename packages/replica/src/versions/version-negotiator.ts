@@ -1,6 +1,8 @@
 import { failure } from '@quorate/interface';
 import type { MemberId, RoleChange } from '@quorate/interface';
 import type { Uses } from '../components.ts';
+import { applicationOf } from '../deploys/application.ts';
+import type { NewFields } from '../deploys/new-fields.ts';
 import type { UpgradeTrials } from '../deploys/upgrade-trials.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import type { Apply } from '../apply/apply.ts';
@@ -22,6 +24,7 @@ export interface VersionParts<M> {
   readonly apply: Uses<Apply<M>, 'isBeforeFirstCommand'>;
   readonly proposals: Uses<Proposals<M>, 'proposeOwn'>;
   readonly trials: Uses<UpgradeTrials<M>, 'approves' | 'cancel' | 'holdsCommands' | 'hasFailed'> | undefined;
+  readonly newFields: Uses<NewFields<M>, 'holdsVersion'> | undefined;
 }
 
 /**
@@ -38,6 +41,8 @@ export class VersionNegotiator<M> {
   private readonly parts: VersionParts<M>;
   /** The proposal in flight. It is applied unless the core rejects it or the role changes. */
   private proposed: { readonly version: number; readonly role: RoleChange | undefined } | undefined;
+  /** Until when this follower expects the leader to activate the version of a new cluster. */
+  private expected: { readonly role: RoleChange | undefined; readonly untilMs: number } | undefined;
   private readonly loggedVersions = new Map<MemberId, number>();
 
   constructor(parts: VersionParts<M>) {
@@ -81,7 +86,8 @@ export class VersionNegotiator<M> {
     }
     const version = this.dueVersion();
     if (version === 'undecided') this.controlDeadlineMs = Math.min(this.controlDeadlineMs, now + member.options.limits.retryMs);
-    if (typeof version !== 'number' || member.role?.settled !== true) return trials?.cancel();
+    if (typeof version !== 'number' || member.role?.settled !== true || this.parts.newFields?.holdsVersion === true)
+      return trials?.cancel();
     if (this.proposed?.role === member.role && this.proposed.version > member.versionInForce) return;
     if (trials?.approves(version, now) === false) return;
     this.proposed = { version, role: member.role };
@@ -99,13 +105,27 @@ export class VersionNegotiator<M> {
     return apply.isBeforeFirstCommand && member.leading && trials?.hasFailed !== true && this.dueVersion() !== undefined;
   }
 
+  /** True while a new cluster with a plain state is about to get its initial version, so that no query sees an older shape. */
+  holdsReads(now: number): boolean {
+    const { member, apply, trials } = this.parts;
+    if (!apply.isBeforeFirstCommand || trials === undefined || !this.isWaiting) return false;
+    if (member.leading) return this.holdsCommands();
+    // A follower does not learn if the leader's trial fails, or if the leader knows of an older member.
+    if (this.expected === undefined || this.expected.role !== member.role)
+      this.expected = { role: member.role, untilMs: now + (member.protocols.core.electionTimeoutMs ?? 1000) };
+    return now < this.expected.untilMs && this.initialVersion() > member.versionInForce;
+  }
+
   /**
    * Returns the version that this member should activate. Returns undefined if there is none, or this member is not the leader.
    */
   private dueVersion(): number | 'undecided' | undefined {
     const { member, links } = this.parts;
     if (member.options.stateMachine.version <= member.versionInForce || !member.leading) return undefined;
-    const version = Math.max(this.commonVersion(), this.initialVersion());
+    const shape = applicationOf(member.options.stateMachine)?.shape;
+    // The new fields of `initial` are stored at its own version, because a later step of `upgrade` may need or remove them.
+    const stop = shape?.isBlank === false && member.versionInForce < shape.initialVersion ? shape.initialVersion : Infinity;
+    const version = Math.min(stop, Math.max(this.commonVersion(), this.initialVersion()));
     if (version <= member.versionInForce) return undefined;
     const { versionLimit } = member.options;
     const limit = versionLimit === undefined ? version : versionLimit((peer) => links.linkOf(peer) !== undefined);

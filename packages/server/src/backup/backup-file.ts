@@ -161,7 +161,9 @@ async function load<Machine extends StateMachine>(
   try {
     await scratch.restore(info.version, checked.state());
   } catch (error) {
-    throw damaged(path, error instanceof Error ? error.message : String(error));
+    const text = error instanceof Error ? error.message : String(error);
+    if ((error as { code?: unknown } | null)?.code !== 'E_SERVICE') throw damaged(path, text);
+    throw new CommandError('E_BACKUP_FOREIGN', `${path} must first be restored with the previous program: ${text}`, 65);
   }
   return { ...checked, machine };
 }

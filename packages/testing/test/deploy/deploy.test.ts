@@ -76,7 +76,7 @@ test.each<[string, object, RegExp]>([
   [
     'an upgrade that differs by member',
     { ...next, upgrade: (state: Fees) => void (state.total = upgrades++) },
-    /differ once all/u,
+    /did not become active.*upgrade gave/u,
   ],
   ['new code that serves nothing', { ...next, prepare: broken }, /no command succeeded after.*no such record/u],
   ['another initial state', { ...released, initial: { total: 1 } }, /E_SERVICE/u],

@@ -1,8 +1,9 @@
 import { type Application, type ApplicationContext, applicationKey, type CallKind } from '@quorate/replica/internal';
+import type { CurrentState } from '../current-state.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { CommandChecks } from './command-checks.ts';
 import { StateRules } from './state-rules.ts';
-import { tryUpgrade, type Upgrade } from './try-upgrade.ts';
+import { tryUpgrade } from './try-upgrade.ts';
 
 /** Runs one of the program's functions, and records its duration. */
 export type Timed = <T>(kind: CallKind, type: string, run: () => T) => T;
@@ -28,7 +29,7 @@ export function plainDeploys<State extends object>(
     StateDefinition<State, never, unknown, never>,
     'name' | 'apply' | 'queries' | 'upgrade' | 'undefinedInOldEntries'
   >,
-  current: () => Omit<Upgrade<State>, 'definition' | 'to'>,
+  current: CurrentState<State>,
   patches: Application['patches'],
 ): PlainDeploys {
   let context: ApplicationContext | undefined;
@@ -37,14 +38,15 @@ export function plainDeploys<State extends object>(
   const application: Application = {
     name: definition.name,
     patches,
+    shape: current.shape,
     commandTypes: checks.types && [...checks.types],
     callTypes: [...(checks.types ?? []), ...Object.keys(definition.queries ?? {})],
     needsLog: () => rules.isInDoubt,
     // A generator looks at the state only at its first step.
     *tryUpgrade(to) {
-      return yield* tryUpgrade({ definition, to, ...current() });
+      return yield* tryUpgrade({ definition, to, state: current.state, from: current.shapeVersion });
     },
-    attach: (given) => void (context = given),
+    attach: (given) => void (context = current.shape.context = given),
   };
   const timed: Timed = (kind, type, run) => {
     const startMs = context?.now() ?? 0;

@@ -1,4 +1,5 @@
 import { decodeText, encodeText } from '@quorate/interface';
+import type { Fields } from '../shape/fields.ts';
 import type { Traits } from './object-traits.ts';
 
 /** An `undefined` property: the number of its object among those that are not arrays, its position among the keys, and its key. */
@@ -17,15 +18,21 @@ export interface Note {
   readonly traits: Traits;
   /** The id of the last patch. With it, the JSON has the lines of `jsonLines`. */
   readonly head?: string | undefined;
+  /** Every field that an `initial` has given the state. */
+  readonly fields?: Fields | undefined;
+  /** True if no command has run, so that each program takes its own `initial` instead. */
+  readonly isBlank?: boolean | undefined;
 }
 
 /** The whitespace of JSON. Each byte stands for two bits. */
 const digits = [0x20, 0x09, 0x0a, 0x0d];
 
-export function writeNote({ due, holes, rules, traits, head }: Note): string {
-  if (due + holes.length + rules + traits.length === 0) return '';
-  // Preview 5 reads the first two items, provided that the last item is a list.
-  const bytes = encodeText(JSON.stringify([due, holes, rules, traits, ...(head === undefined ? [] : [[head]])]));
+export function writeNote({ due, holes, rules, traits, head, fields, isBlank }: Note): string {
+  const shape = (fields ?? isBlank) === undefined ? [] : [[{ fields, isBlank }]];
+  if (due + holes.length + rules + traits.length + shape.length === 0) return '';
+  const optional = head === undefined && shape.length === 0 ? [] : [head === undefined ? [] : [head], ...shape];
+  // Preview 5 reads the first two items and Preview 6 five, provided that the last item is a list.
+  const bytes = encodeText(JSON.stringify([due, holes, rules, traits, ...optional]));
   const digitAt = (i: number): number => digits[((bytes[i >> 2] as number) >> (2 * (i & 3))) & 3] as number;
   return decodeText(Uint8Array.from({ length: 4 * bytes.length }, (_, i) => digitAt(i))) ?? '';
 }
@@ -38,7 +45,9 @@ export function readNote(text: string): Note {
   const json = decodeText(bytes) ?? '';
   // An imported text may begin with ordinary whitespace.
   const items =
-    json.startsWith('[') && json.endsWith(']]') ? (JSON.parse(json) as [number, Hole[], number?, Traits?, string[]?]) : [];
-  const [due = 0, holes = [], rules = 0, traits = [], [head] = []] = items;
-  return { due, holes, rules, traits, head };
+    json.startsWith('[') && json.endsWith(']]')
+      ? (JSON.parse(json) as [number, Hole[], number?, Traits?, string[]?, object[]?])
+      : [];
+  const [due = 0, holes = [], rules = 0, traits = [], [head] = [], [shape] = []] = items;
+  return { due, holes, rules, traits, head, ...shape };
 }

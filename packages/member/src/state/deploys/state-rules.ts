@@ -4,7 +4,7 @@ import type { ApplicationContext } from '@quorate/replica/internal';
 import type { StateDefinition } from '../state-definition.ts';
 import { UndefinedProperties } from '../undefined-properties.ts';
 import { restoreTraits, traitsOf } from './object-traits.ts';
-import { readNote, writeNote } from './snapshot-note.ts';
+import { type Note, writeNote } from './snapshot-note.ts';
 
 /** Under rules 1, up to Preview 4, an `undefined` property stays. Under rules 2 it is deleted. */
 export const currentRules = 2;
@@ -60,13 +60,12 @@ export class StateRules {
   }
 
   /** Returns the text of a snapshot, from a valid state and its JSON. */
-  noted(state: object, json: string): string {
-    return writeNote({ ...this.#holes.pending(state), rules: this.#named, traits: traitsOf(state) }) + json;
+  noted(state: object, json: string, shape: Pick<Note, 'fields' | 'isBlank'>): string {
+    return writeNote({ ...this.#holes.pending(state), rules: this.#named, traits: traitsOf(state), ...shape }) + json;
   }
 
   /** Completes the state that was parsed from the text of a snapshot. */
-  restored(state: object, text: string): void {
-    const note = readNote(text);
+  restored(state: object, note: Note): void {
     this.#named = note.rules;
     this.#holes.restored(state, note);
     restoreTraits(state, note.traits);

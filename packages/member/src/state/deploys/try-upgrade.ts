@@ -1,4 +1,6 @@
+import type { TrialResult } from '@quorate/replica/internal';
 import { isPlain, plainProblem } from '../plain-data.ts';
+import { plainHash } from '../plain-hash.ts';
 import { textOf } from '../plain-values.ts';
 import type { StateDefinition } from '../state-definition.ts';
 
@@ -9,21 +11,42 @@ export interface Upgrade<State extends object> {
   readonly to: number;
 }
 
-/** Upgrades a copy of a state, and returns why that has failed. It yields after each walk of the state, so that heartbeats go out. */
-export function* tryUpgrade<State extends object>(upgrade: Upgrade<State>): Generator<undefined, string | undefined> {
+const stepsPerTurn = 32;
+
+/** Upgrades a copy of a state. It yields after each walk of the state, so that heartbeats go out. */
+export function* tryUpgrade<State extends object>(upgrade: Upgrade<State>): Generator<undefined, TrialResult> {
   const { definition, state, from, to } = upgrade;
-  if (definition.upgrade === undefined) return undefined;
+  if (definition.upgrade === undefined || from >= to) return {};
   const copies = new Map<object, object>();
   let copy: State;
   try {
     copy = copyOf(state, copies);
   } catch (error) {
-    return `the state cannot be copied: ${textOf(error)}`;
+    return { problem: `the state cannot be copied: ${textOf(error)}` };
   }
+  const before = yield* hashOf(copy);
+  const problem = yield* problemOf(upgrade, copy, copies);
+  return problem === undefined ? { hashes: [before, yield* hashOf(copy)] } : { problem };
+}
+
+function* hashOf(state: object): Generator<undefined, number> {
+  const step = plainHash(state);
+  for (let steps = 1; ; steps++) {
+    const hash = step();
+    if (hash !== undefined) return hash;
+    if (steps % stepsPerTurn === 0) yield;
+  }
+}
+
+function* problemOf<State extends object>(
+  { definition, state, from, to }: Upgrade<State>,
+  copy: State,
+  copies: ReadonlyMap<object, object>,
+): Generator<undefined, string | undefined> {
   for (let version = from + 1; version <= to; version++) {
     yield;
     try {
-      const result: unknown = definition.upgrade(copy, version);
+      const result: unknown = definition.upgrade?.(copy, version);
       if (result instanceof Promise) {
         // The refusal below reports this function. Unhandled, its rejection would end the process.
         result.catch(() => undefined);

@@ -2,11 +2,12 @@ import { invariant } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import type { CallLimit, RefusalReason } from '@quorate/replica/internal';
 import { CallMeter } from '../memory/call-meter.ts';
+import type { Prelude } from '../shape/prelude.ts';
 import { Overlay } from './patches/overlay.ts';
 import { encodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
 import { applyWrites, type Write } from './patches/writes.ts';
-import { type Mutations, refused, runMutation } from './run-mutation.ts';
+import { type Mutations, type Outcome, refused, runMutation } from './run-mutation.ts';
 
 interface Prepared {
   readonly id: string;
@@ -19,6 +20,7 @@ interface Settings {
   readonly name: string;
   readonly maxBytes: number;
   readonly callLimit: CallLimit | undefined;
+  readonly preludeFor?: (state: object) => Prelude | undefined;
 }
 
 interface Pending {
@@ -28,6 +30,8 @@ interface Pending {
   readonly applied: () => void;
   next: Pending | undefined;
 }
+
+const nothing: Outcome = { writes: [], resolved: [], heldBytes: 0, events: [], answer: '{}' };
 
 /** The patches that a leader has proposed one after another, and has not applied yet. */
 export class Chain {
@@ -43,6 +47,8 @@ export class Chain {
   #prepared: Prepared | undefined;
   #last: string | undefined;
   #count = 0;
+  /** Set until the first patch is proposed. The overlay shows its defaults from the start. */
+  #prelude: Prelude | undefined;
 
   constructor(definition: Mutations, stateOf: () => object, settings: Settings) {
     this.#definition = definition;
@@ -50,9 +56,21 @@ export class Chain {
     this.#settings = settings;
   }
 
-  /** It is fetched in the first `prepare`, so that a state which JSON cannot hold fails a call and not the member. */
   get #state(): object {
-    return (this.#known ??= this.#stateOf());
+    return this.#known ?? this.#begin();
+  }
+
+  /** The state is fetched for the first patch, so that a state which JSON cannot hold fails a call and not the member. */
+  #begin(): object {
+    const state = this.#stateOf();
+    this.#prelude = this.#settings.preludeFor?.(state);
+    applyWrites(this.#defaults, state, this.#overlay);
+    return (this.#known = state);
+  }
+
+  /** The writes of the prelude that change the leader's own state. */
+  get #defaults(): readonly Write[] {
+    return this.#prelude === undefined || this.#prelude.shape.isFirst === true ? [] : this.#prelude.writes;
   }
 
   /** Returns the patch of a command. It leaves no trace unless `proposed` is called next. `head` is the base of the first patch. */
@@ -61,22 +79,41 @@ export class Chain {
     const [base, id] = [this.#last ?? head, `${name}.${++this.#count}`];
     const meter = new CallMeter('mutation', callLimit);
     let outcome = runMutation(this.#definition, { state: this.#state, view: this.#overlay, meter }, command, stamp);
-    let patch = encodePatch(base, id, outcome);
+    let patch = this.#encode(base, id, outcome);
     if (patch.length > maxBytes) {
       const what = `the changes, events and reply of this mutation have ${patch.length} bytes, but the limit is ${maxBytes}`;
       outcome = refused(`${what}. Nothing was changed. Split the mutation.`, { code: 'E_TOO_LARGE' });
-      patch = encodePatch(base, id, outcome);
+      patch = this.#encodeSmall(base, id, outcome);
     }
     this.#prepared = { id, writes: outcome.resolved, bytes: patch.length, heldBytes: outcome.heldBytes };
     return patch;
   }
 
-  /** Like `prepare`, for a command that must fail without being run. */
-  refuse({ code, text }: RefusalReason, head: string): Uint8Array {
+  /** Like `prepare`, for a command that must fail without being run, or without a reason for the command that has only a prelude. */
+  skip(reason: RefusalReason | undefined, head: string): Uint8Array {
     const id = `${this.#settings.name}.${++this.#count}`;
-    const patch = encodePatch(this.#last ?? head, id, refused(text, { code }));
+    if (this.#known === undefined) this.#begin();
+    const outcome = reason === undefined ? nothing : refused(reason.text, { code: reason.code });
+    const patch = this.#encodeSmall(this.#last ?? head, id, outcome);
     this.#prepared = { id, writes: [], bytes: patch.length, heldBytes: 0 };
     return patch;
+  }
+
+  #encode(base: string, id: string, outcome: Outcome): Uint8Array {
+    const prelude = this.#prelude;
+    if (prelude === undefined) return encodePatch(base, id, outcome);
+    // A copy refers to the state before the patch, which lacks what the prelude writes.
+    const patch = encodePatch(base, id, { ...outcome, writes: [...prelude.writes, ...outcome.resolved] }, prelude.shape);
+    return patch.length > this.#settings.maxBytes && prelude.isOptional ? encodePatch(base, id, outcome) : patch;
+  }
+
+  /** Encodes an outcome without writes. Throws if the prelude alone is too large, because no patch may precede it. */
+  #encodeSmall(base: string, id: string, outcome: Outcome): Uint8Array {
+    const [patch, { maxBytes }] = [this.#encode(base, id, outcome), this.#settings];
+    if (patch.length <= maxBytes || this.#prelude?.isOptional !== false) return patch;
+    throw new RangeError(
+      `the edited initial needs a patch of ${patch.length} bytes, but the limit is ${maxBytes}. Undo the edit and add large values with mutations, or raise limits.commandBytes`,
+    );
   }
 
   /** True if the patch that was prepared last would enlarge the state. */
@@ -101,13 +138,14 @@ export class Chain {
       release();
       onApplied?.();
     };
-    const pending: Pending = { id, writes, applied, next: undefined };
+    const all = this.#prelude === undefined ? writes : [...this.#defaults, ...writes];
+    const pending: Pending = { id, writes: all, applied, next: undefined };
     if (this.#newest === undefined) this.#oldest = pending;
     else this.#newest.next = pending;
     this.#newest = pending;
     this.pendingBytes += bytes;
     this.heldBytes += heldBytes;
-    this.#prepared = undefined;
+    this.#prepared = this.#prelude = undefined;
     this.#last = id;
   }
 

@@ -1,12 +1,14 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp } from '@quorate/interface';
 import type { CallLimit, FrozenHash, Patches, RefusalReason } from '@quorate/replica/internal';
+import type { CurrentState } from '../current-state.ts';
 import { traitsOf } from '../deploys/object-traits.ts';
-import { writeNote } from '../deploys/snapshot-note.ts';
+import { type Note, writeNote } from '../deploys/snapshot-note.ts';
 import { currentRules } from '../deploys/state-rules.ts';
 import { plainSize } from '../memory/plain-size.ts';
 import { plainProblem } from '../plain-data.ts';
 import { textOf } from '../plain-values.ts';
+import { isPreludeCommand, preludeCommand, preludeFor } from '../shape/prelude.ts';
 import { UndefinedProperties } from '../undefined-properties.ts';
 import { Chain } from './chain.ts';
 import { decodePatch } from './patches/patch-format.ts';
@@ -16,16 +18,9 @@ import type { Mutations } from './run-mutation.ts';
 import { slicedRestore } from './snapshots/sliced-restore.ts';
 import { SlicedSnapshots } from './snapshots/sliced-snapshots.ts';
 
-/** The plain state machine that holds the state. */
-export interface StateOwner {
-  state(): object;
-  /** Replaces the state, as a snapshot that begins with `text` does. */
-  install(state: object, text: string, version?: number): void;
-  /** Logs an exception, and returns the text for the caller. */
-  threw(what: string, stamp: Stamp): string;
-  /** Measures the making of a command's patch. */
-  timed(command: unknown, run: () => Uint8Array): Uint8Array;
-}
+/** Measures the making of a command's patch. */
+type TimedPatch = (command: unknown, run: () => Uint8Array) => Uint8Array;
+type StateOwner = Readonly<Pick<CurrentState<object>, 'state' | 'shape' | 'install' | 'leaveBlank'>>;
 
 /**
  * Applies patches to a plain state, and makes them on the leader. Every plain state takes patches, so members with `commands` and members
@@ -38,9 +33,12 @@ export class PatchedState implements Patches {
   hasRunCommands = false;
   restoresOneText = false;
   callLimit: CallLimit | undefined;
+  failure: string | undefined;
+  readonly preludeCommand: Uint8Array = preludeCommand;
   readonly areMade: boolean;
   readonly #definition: Mutations;
   readonly #owner: StateOwner;
+  readonly #timed: TimedPatch;
   readonly #snapshots = new SlicedSnapshots();
   readonly #size = { bytes: 0 };
   readonly #store = sizedStore(this.#snapshots.store, this.#size);
@@ -51,10 +49,11 @@ export class PatchedState implements Patches {
   /** The patch that `follows` has accepted. */
   #next: ReturnType<typeof decodePatch> | undefined;
 
-  constructor(definition: Mutations, owner: StateOwner) {
+  constructor(definition: Mutations, owner: StateOwner, timed: TimedPatch) {
     this.areMade = definition.runsOnLeader === true;
     this.#definition = definition;
     this.#owner = owner;
+    this.#timed = timed;
   }
 
   get isOpen(): boolean {
@@ -75,7 +74,12 @@ export class PatchedState implements Patches {
   }
 
   open(name: string, maxBytes: number): void {
-    this.#chain = new Chain(this.#definition, () => this.#stateForChain(), { name, maxBytes, callLimit: this.callLimit });
+    this.#chain = new Chain(this.#definition, () => this.#stateForChain(), {
+      name,
+      maxBytes,
+      callLimit: this.callLimit,
+      preludeFor: (state) => preludeFor(state, this.#owner.shape),
+    });
   }
 
   close(): void {
@@ -90,10 +94,10 @@ export class PatchedState implements Patches {
   prepare(given: Uint8Array, stamp: Stamp): Uint8Array | undefined {
     const [chain, base] = [this.#chain, this.#baseAt(stamp.ordinal)];
     if (chain === undefined) return undefined;
-    if (this.#refusal !== undefined) return chain.refuse(this.#refusal, base);
+    if (this.#refusal !== undefined || isPreludeCommand(given)) return chain.skip(this.#refusal, base);
     const parsed: unknown = JSON.parse(decodeText(given) ?? '');
     const command = this.#definition.prepare === undefined ? parsed : this.#definition.prepare(parsed);
-    return this.#owner.timed(command, () => chain.prepare(command, stamp, base));
+    return this.#timed(command, () => chain.prepare(command, stamp, base));
   }
 
   grows(): boolean | undefined {
@@ -110,17 +114,20 @@ export class PatchedState implements Patches {
   }
 
   apply(bytes: Uint8Array, stamp: Stamp, out: ApplySink): void {
-    const { id, writes, events, answer } = this.#next ?? decodePatch(bytes);
+    const { shape, id, writes, events, answer } = this.#next ?? decodePatch(bytes);
     this.#next = undefined;
+    if (this.#owner.shape.isBlank && shape?.isFirst === true) this.#owner.shape.isSelfContained = true;
+    else if (this.#owner.shape.isBlank) this.#owner.leaveBlank();
+    if (shape !== undefined) this.#owner.shape.record(shape.fields);
     if (this.history !== 'patches') this.#adopt();
-    const [state, own] = [this.#owner.state(), this.#chain?.find(id)];
+    const [state, own] = [this.#owner.state, this.#chain?.find(id)];
     if (own === undefined) this.close();
     this.#head = id;
     try {
       applyWrites(own?.writes ?? withCopies(JSON.parse(writes) as Write[], state, this.#store), state, this.#store);
     } catch (error) {
-      // The member keeps running, because the comparison of states and `imposeState` need it.
-      this.#owner.threw(`on a patch, because this member's state differs from the leader's: ${textOf(error)}`, stamp);
+      // The member goes on applying, because the comparison and the repair of states need a common index.
+      if (this.failure === undefined) this.#fail(stamp, textOf(error));
     }
     own?.applied();
     for (const json of events) out.emit({ json });
@@ -144,11 +151,13 @@ export class PatchedState implements Patches {
   }
 
   snapshot(): SnapshotReader | undefined {
-    return this.history === 'patches' ? this.#snapshots.begin(this.#owner.state(), this.#note()) : undefined;
+    return this.history === 'patches'
+      ? this.#snapshots.begin(this.#owner.state, writeNote({ ...this.#note(), ...this.#owner.shape.noted(true) }))
+      : undefined;
   }
 
   hash(): FrozenHash | undefined {
-    return this.history === 'patches' ? this.#snapshots.hash(this.#owner.state()) : undefined;
+    return this.history === 'patches' ? this.#snapshots.hash(this.#owner.state) : undefined;
   }
 
   restore(whole: SnapshotSink, version: number): SnapshotSink {
@@ -157,10 +166,12 @@ export class PatchedState implements Patches {
       this.restoresOneText = true;
       whole.write(chunk);
     };
-    return slicedRestore({ ...whole, write }, (state, head, { bytes, wideKeys }) => {
+    return slicedRestore({ ...whole, write }, (state, note, { bytes, wideKeys }) => {
+      this.#owner.shape.restored(note);
+      this.failure = undefined;
       this.close();
       this.#snapshots.wideKeys = wideKeys;
-      [this.history, this.#head, this.#size.bytes] = ['patches', head, bytes];
+      [this.history, this.#head, this.#size.bytes] = ['patches', note.head ?? '', bytes];
       this.#owner.install(state, this.#note(), version);
     });
   }
@@ -172,20 +183,26 @@ export class PatchedState implements Patches {
 
   /** The first patch will meet an ordinary state. The state itself must stay as it is, because a command may still come first. */
   #stateForChain(): object {
-    const state = this.#owner.state();
+    const state = this.#owner.state;
     return this.history === 'patches' ? state : (ordinaryCopy(state) ?? state);
   }
 
-  #note(): string {
-    return writeNote({ due: 0, holes: [], rules: currentRules, traits: [], head: this.#head });
+  #fail({ index }: Stamp, why: string): void {
+    const what = `this member serves no calls, because its state differs from the leader's, and could not take the patch in entry ${index}`;
+    this.failure = `${what}: ${why} Ask another member. This member takes the state of another if that is safe, and otherwise logs what to do.`;
+    this.#owner.shape.context?.patchFailed(this.failure);
+  }
+
+  #note(): Note {
+    return { due: 0, holes: [], rules: currentRules, traits: [], head: this.#head };
   }
 
   /** Establishes the invariant for a state that other code has changed. */
   #adopt(): void {
-    const copy = ordinaryCopy(this.#owner.state());
+    const copy = ordinaryCopy(this.#owner.state);
     if (copy !== undefined) this.close();
-    this.#owner.install(copy ?? this.#owner.state(), this.#note());
-    [this.history, this.#size.bytes] = ['patches', plainSize(this.#owner.state())];
+    this.#owner.install(copy ?? this.#owner.state, this.#note());
+    [this.history, this.#size.bytes] = ['patches', plainSize(this.#owner.state)];
   }
 }
 

@@ -83,9 +83,15 @@ function isAscending(parts: readonly Part[]): boolean {
   return true;
 }
 
+function checkRuns(parts: readonly Part[], length: number): void {
+  for (const part of parts)
+    if (part.length === 2 && part[0] + part[1] > length) throw new RangeError('a list or an object has too few members');
+}
+
 function arrangeList(list: unknown[], parts: readonly Part[], store: Store): void {
   const old = store.items(list);
   let end = old.length;
+  checkRuns(parts, end);
   if (parts.length > maxSplices || !isAscending(parts)) {
     const items = parts.flatMap((part) => (part.length === 1 ? part[0] : old.slice(part[0], part[0] + part[1])));
     return store.splice(list, 0, end, items);
@@ -104,6 +110,7 @@ function arrangeList(list: unknown[], parts: readonly Part[], store: Store): voi
 
 function arrangeKeys(object: object, runs: readonly Run[], store: Store): void {
   const old = store.keys(object);
+  checkRuns(runs, old.length);
   const kept = new Set(runs.flatMap(([from, count]) => old.slice(from, from + count)));
   for (const key of old) if (!kept.has(key)) store.set(object, key, undefined);
   if (isAscending(runs)) return;

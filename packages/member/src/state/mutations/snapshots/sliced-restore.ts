@@ -1,6 +1,6 @@
 import { decodeText } from '@quorate/interface';
 import type { SnapshotSink } from '@quorate/interface';
-import { readNote } from '../../deploys/snapshot-note.ts';
+import { type Note, readNote } from '../../deploys/snapshot-note.ts';
 import { joined } from '../../joined.ts';
 import { LineParser } from './json-lines.ts';
 
@@ -9,22 +9,22 @@ const [newline, space] = [0x0a, 0x20];
 /** Parses a snapshot as it arrives if its note names a patch, and passes any other snapshot to `whole`. */
 export function slicedRestore(
   whole: SnapshotSink,
-  install: (state: object, head: string, parser: LineParser) => void,
+  install: (state: object, note: Note, parser: LineParser) => void,
 ): SnapshotSink {
   const parser = new LineParser();
   /** The note, or the beginning of a line. */
   const held: Uint8Array[] = [];
-  let head: string | undefined;
+  let note: Note | undefined;
   return {
     write(chunk) {
-      let start = head === undefined ? chunk.findIndex((byte) => byte > space) : 0;
+      let start = note === undefined ? chunk.findIndex((byte) => byte > space) : 0;
       if (start < 0) return void held.push(new Uint8Array(chunk));
-      if (head === undefined) {
-        const note = joined([...held.splice(0), chunk.subarray(0, start)]);
-        ({ head = '' } = readNote(decodeText(note) ?? ''));
-        if (head === '') whole.write(note);
+      if (note === undefined) {
+        const bytes = joined([...held.splice(0), chunk.subarray(0, start)]);
+        note = readNote(decodeText(bytes) ?? '');
+        if (!note.head) whole.write(bytes);
       }
-      if (head === '') return whole.write(chunk.subarray(start));
+      if (!note.head) return whole.write(chunk.subarray(start));
       for (let end = chunk.indexOf(newline, start); end >= 0; end = chunk.indexOf(newline, (start = end + 1))) {
         const line = decodeText(joined([...held.splice(0), chunk.subarray(start, end)]));
         if (line === undefined) throw new SyntaxError('the snapshot is not UTF-8');
@@ -33,9 +33,9 @@ export function slicedRestore(
       held.push(new Uint8Array(chunk.subarray(start)));
     },
     finish() {
-      if (head === undefined || head === '') return whole.finish();
+      if (!note?.head) return whole.finish();
       if (held.some(({ length }) => length > 0)) throw new SyntaxError('the last line of the snapshot is incomplete');
-      return install(parser.finish(), head, parser);
+      return install(parser.finish(), note, parser);
     },
   };
 }

@@ -1,0 +1,84 @@
+import { type Note, readNote } from './deploys/snapshot-note.ts';
+import type { StateRules } from './deploys/state-rules.ts';
+import { StateShape } from './shape/state-shape.ts';
+import type { StateDefinition } from './state-definition.ts';
+
+type Definition<State extends object> = Pick<
+  StateDefinition<State, never, unknown>,
+  'name' | 'initial' | 'initialVersion' | 'runsOnLeader' | 'upgrade'
+>;
+
+interface Parts {
+  readonly rules: () => StateRules;
+  readonly onChange: () => void;
+}
+
+/** Holds the object of a plain state and its version, and replaces or migrates that object. */
+export class CurrentState<State extends object> {
+  state: State;
+  version = 1;
+  readonly shape: StateShape;
+  readonly #definition: Definition<State>;
+  readonly #parts: Parts;
+
+  constructor(definition: Definition<State>, parts: Parts) {
+    this.#definition = definition;
+    this.#parts = parts;
+    this.shape = new StateShape(definition, this);
+    this.state = this.shape.blankState() as State;
+  }
+
+  /** The version whose shape the state has. A blank state has that of `initial`, even before that version is active. */
+  get shapeVersion(): number {
+    return this.shape.isBlank ? Math.max(this.version, this.shape.initialVersion) : this.version;
+  }
+
+  adoptName(stored: string): boolean {
+    const isAdopted = this.shape.adoptName(stored);
+    if (isAdopted) this.state = this.shape.blankState() as State;
+    return isAdopted;
+  }
+
+  /** Must be called with each change of the state. */
+  changed(): void {
+    this.shape.changed();
+    this.#parts.onChange();
+  }
+
+  /** Replaces the state, as a snapshot with this note does. */
+  install(state: object, note: Note, version: number = this.version): void {
+    this.changed();
+    [this.state, this.version] = [state as State, version];
+    this.#parts.rules().restored(state, note);
+  }
+
+  /** Takes a snapshot that is one text. */
+  restore(text: string, version: number): void {
+    const [state, note] = [JSON.parse(text) as object, readNote(text)];
+    this.shape.restored({ ...note, isBlank: note.isBlank ?? this.shape.isBlankText(text) });
+    if (note.isBlank !== true) return this.install(state, note, version);
+    this.install(this.shape.blankState(), readNote(''), 1);
+    this.migrate(version);
+    this.version = version;
+  }
+
+  /** Runs the steps of `upgrade` that lead to a version. */
+  migrate(to: number, from: number = this.shapeVersion): void {
+    try {
+      for (let version = from + 1; version <= to; version++) this.#definition.upgrade?.(this.state, version);
+    } catch (error) {
+      // The trial has passed with another `initial`, and the next patch in the log may well replace this state.
+      if (!this.shape.isBlank || !this.shape.isEdited) throw error;
+      this.state = this.shape.blankState() as State;
+    }
+    this.#parts.rules().afterUpgrade(this.state);
+  }
+
+  /** Called before an entry that builds on the initial state of the data. */
+  leaveBlank(): void {
+    const first = this.shape.leaveBlank();
+    if (first === undefined) return;
+    this.state = first as State;
+    this.migrate(this.version, 1);
+  }
+}

@@ -1,0 +1,70 @@
+import { directStore, isContainer, type Properties } from '../mutations/patches/store.ts';
+import type { Path } from '../mutations/patches/writes.ts';
+
+/** The paths through the objects of a state, as a tree. Lists and other values are leaves. */
+export interface Fields {
+  readonly [key: string]: Fields;
+}
+
+/** A field of `initial` and its default, as the write that stores it. */
+export type Default = [kind: 's', path: Path, value: unknown];
+
+function isRecord(value: unknown): value is Properties {
+  return isContainer(value) && !Array.isArray(value);
+}
+
+/** Returns the fields of `value`, together with those in `known`. */
+export function fieldsOf(value: unknown, known: Fields = {}): Fields {
+  const fields = { ...known };
+  if (isRecord(value)) for (const key in value) fields[key] = fieldsOf(value[key], directStore.get(known, key) as Fields);
+  return fields;
+}
+
+/** Yields the outermost fields of `initial` that `known` lacks. */
+export function* unknownFields(initial: unknown, known: Fields, parent: Path = []): Generator<Default, void> {
+  if (!isRecord(initial)) return;
+  for (const key in initial) {
+    const inner = directStore.get(known, key) as Fields | undefined;
+    if (inner === undefined) yield ['s', [...parent, key], initial[key]];
+    else yield* unknownFields(initial[key], inner, [...parent, key]);
+  }
+}
+
+/** Yields the parts of a default that a state lacks. A default whose parent is gone, or is no object, has none. */
+export function* missingParts(state: object, [, path, value]: Default): Generator<Default, void> {
+  const child = (owner: unknown, key: Path[number]): unknown => (isRecord(owner) ? directStore.get(owner, key) : undefined);
+  const parent = path.slice(0, -1).reduce<unknown>((owner, key) => child(owner, key), state);
+  if (!isRecord(parent)) return;
+  if (child(parent, path.at(-1) as string) === undefined) yield ['s', path, value];
+  else if (isRecord(value)) for (const key in value) yield* missingParts(state, ['s', [...path, key], value[key]]);
+}
+
+/** Returns a state with defaults, without changing the state. Only the objects on their paths are copied. */
+export function withDefaults<State extends object>(state: State, defaults: readonly Default[]): State {
+  const [top, copies] = [{ state } as Properties, new Set<unknown>()];
+  for (const [, path, value] of defaults) {
+    let owner = top;
+    for (const key of ['state', ...path.slice(0, -1)]) {
+      if (!copies.has(owner[key])) copies.add((owner[key] = { ...(owner[key] as Properties) }));
+      owner = owner[key] as Properties;
+    }
+    owner[path.at(-1) as string] = value;
+  }
+  return top['state'] as State;
+}
+
+export function kindOf(value: unknown): string {
+  return Array.isArray(value) ? 'a list' : isRecord(value) ? 'an object' : `a ${typeof value}`;
+}
+
+/** Finds a field whose stored value is of another kind than in `initial`. Either may be `null`, which stands for no value. */
+export function changedKind(initial: unknown, stored: unknown, path: Path = []): [Path, unknown, unknown] | undefined {
+  if (initial === null || stored === null || stored === undefined) return undefined;
+  if (kindOf(initial) !== kindOf(stored)) return [path, initial, stored];
+  if (!isRecord(initial)) return undefined;
+  for (const key in initial) {
+    const found = changedKind(initial[key], directStore.get(stored as object, key), [...path, key]);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}

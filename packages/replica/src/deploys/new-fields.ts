@@ -1,0 +1,101 @@
+import type { RoleChange } from '@quorate/interface';
+import type { Apply } from '../apply/apply.ts';
+import { envelopeKinds } from '../apply/envelope.ts';
+import type { Proposals } from '../commands/proposals.ts';
+import type { Submission } from '../commands/submission.ts';
+import type { Uses } from '../components.ts';
+import type { Member } from '../member.ts';
+import type { Snapshots } from '../snapshots/snapshots.ts';
+import type { Application } from './application.ts';
+
+export interface NewFieldParts<M> {
+  readonly member: Member<M>;
+  readonly apply: Uses<Apply<M>, 'applied' | 'tenure' | 'isBeforeFirstCommand'>;
+  readonly proposals: Uses<Proposals<M>, 'submit' | 'patches'>;
+  readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls'>;
+}
+
+/**
+ * Lets the `initial` of a state with mutations be edited. A leader stores the defaults of its new fields. Data whose log builds on the
+ * first `initial` gets a snapshot, which keeps no log, so that no member needs that `initial` again.
+ */
+export class NewFields<M> {
+  private readonly parts: NewFieldParts<M>;
+  private readonly application: Application;
+  /** The role in which this member has last proposed the defaults. If that has failed, the next mutation stores them. */
+  private storedIn: RoleChange | undefined;
+  private entryIn: RoleChange | undefined;
+  private isSubmitted = false;
+  private snapshot: 'not-asked' | 'asked' | 'failed' = 'not-asked';
+  private isChecked = false;
+
+  constructor(parts: NewFieldParts<M>, application: Application) {
+    this.parts = parts;
+    this.application = application;
+  }
+
+  get isWaiting(): boolean {
+    return this.needsSnapshot || this.isDue;
+  }
+
+  /** True until the leader has stored the defaults, which `upgrade` must find. A restored cluster holds that entry back for its version. */
+  get holdsVersion(): boolean {
+    return (this.isDue || this.isSubmitted) && !this.parts.apply.isBeforeFirstCommand;
+  }
+
+  private get isDue(): boolean {
+    const { member, proposals } = this.parts;
+    const isUntried = member.leading && member.state === 'running' && this.storedIn !== member.role;
+    return isUntried && this.application.shape.needsPatch && proposals.patches?.isOn === true;
+  }
+
+  private get needsSnapshot(): boolean {
+    const { shape } = this.application;
+    // The replicas of a group all have its name, so a short initial state is never lost, and idle groups need no snapshots.
+    const isNeeded = shape.needsSnapshot && !(this.parts.member.share !== undefined && shape.isInName);
+    return isNeeded && this.snapshot === 'not-asked' && this.parts.member.state === 'running' && !this.application.needsLog();
+  }
+
+  /** Called once per turn, before versions and commands are proposed. */
+  proceed(): void {
+    const { member, apply, snapshots } = this.parts;
+    const { shape, patches } = this.application;
+    if (!this.isChecked && member.state === 'running' && !shape.isBlank) {
+      this.isChecked = true;
+      const warning = shape.warning();
+      if (warning !== undefined) member.log('warn', warning);
+    }
+    if (this.isDue && member.role?.settled === true) {
+      this.storedIn = member.role;
+      this.submit({ kind: envelopeKinds.tenureCommand, number: apply.tenure, isFenced: true, command: patches.preludeCommand });
+    }
+    if (!this.needsSnapshot) return;
+    if (apply.applied > (snapshots.current?.index ?? 0)) this.takeSnapshot();
+    // A core ignores a snapshot without new entries. Opening a session is an entry that the state machine never sees.
+    else if (member.role?.leader !== undefined && this.entryIn !== member.role) {
+      this.entryIn = member.role;
+      this.submit({ kind: envelopeKinds.openSession, command: new Uint8Array(0) });
+    }
+  }
+
+  private takeSnapshot(): void {
+    const { apply, snapshots } = this.parts;
+    this.snapshot = 'asked';
+    // A snapshot that fails logs its own error, and an orderly stop tries again.
+    snapshots.calls.add(apply.applied, Number.POSITIVE_INFINITY, (error) => {
+      this.snapshot = error === undefined ? 'not-asked' : 'failed';
+      if (error === undefined) this.application.shape.isSelfContained = true;
+    });
+  }
+
+  private submit(entry: Pick<Submission, 'kind' | 'number' | 'isFenced' | 'command'>): void {
+    const { member, proposals } = this.parts;
+    const receiver = (): void => {
+      this.isSubmitted = false;
+      member.request();
+    };
+    const deadlineMs = member.now() + member.options.limits.requestTimeoutMs;
+    this.isSubmitted = true;
+    proposals.submit({ ...entry, position: undefined, deadlineMs, receiver, token: 0, urgent: true });
+  }
+}
