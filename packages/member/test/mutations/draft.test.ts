@@ -103,10 +103,30 @@ describe('a draft', () => {
     ['the key __proto__', (s) => (s.deep.byId['__proto__'] ??= { n: 1 })],
     ['the key __proto__', (s) => (s.other = JSON.parse('{"__proto__":{}}'))],
     ['the key -1', (s) => (s.bits[-1] = 0)],
-    ['frozen', (s) => Object.freeze(s.deep)],
+    ['frozen', (s) => Object.assign(Object.freeze(s.deep), { added: 1 })],
+    ['frozen', (s) => (Object.freeze(s.bits) as number[]).shift()],
     ['prototype', (s) => Object.setPrototypeOf(s, null)],
     ['getters', (s) => Object.defineProperty(s, 'other', { get: () => 1, enumerable: true })],
   ])('refuses: %s', (text, mutation) => expect(() => recordWrites(large(), directStore, mutation)).toThrow(text));
+
+  it('can be frozen as immer freezes a result, without freezing the state', () => {
+    const freeze = <T>(value: T): T => {
+      if (typeof value === 'object' && !Object.isFrozen(value)) Object.values(Object.freeze(value as object)).forEach(freeze);
+      return value;
+    };
+    const state = { part: { list: [{ tags: [1] }], count: 0 } };
+    const writes = recordWrites(state, directStore, (draft) => {
+      draft.part.list[0]?.tags.push(2);
+      draft.part = freeze({ ...draft.part, count: 1 });
+      Object.assign(freeze(draft), { ...draft });
+      expect([Object.isFrozen(draft.part.list), JSON.stringify(draft.part)]).toEqual([
+        true,
+        '{"list":[{"tags":[1,2]}],"count":1}',
+      ]);
+    });
+    expect(writes.map(([, path]) => path.join('.'))).toEqual(['part.list.0.tags', 'part.count']);
+    expect(Object.isFrozen(state.part.list)).toBe(false);
+  });
 
   it('ends with its call also for a record that was only read', () => {
     let kept = { n: 0 };

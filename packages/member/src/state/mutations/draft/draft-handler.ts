@@ -1,15 +1,21 @@
 import { absent } from '../../list-scans.ts';
 import { isContainer, type Key } from '../patches/store.ts';
-import type { Call, Draft } from './draft.ts';
+import { type Call, type Draft, draftBytes } from './draft.ts';
 
-const inspection = {
-  // Node prints the target of a proxy, and calls this method on the proxy.
-  [Symbol.for('nodejs.util.inspect.custom')](this: object): unknown {
+// A proxy may not differ from a frozen target, so the targets are stand-ins, which stay empty unless a mutation freezes their proxies.
+// An instance of a class without fields takes 24 bytes, against 56 for `{}`.
+class ObjectTarget {
+  /** Node prints the target of a proxy, and calls this method on the proxy. */
+  [Symbol.for('nodejs.util.inspect.custom')](): unknown {
     return JSON.parse(JSON.stringify(this));
-  },
-};
-/** A proxy may not differ from a frozen target, so the targets are stand-ins. */
-const targets = { object: { ...inspection }, list: Object.assign([], inspection) };
+  }
+}
+
+class ListTarget extends Array {
+  [Symbol.for('nodejs.util.inspect.custom')](): unknown {
+    return JSON.parse(JSON.stringify(this));
+  }
+}
 
 /**
  * The handler of the proxy for an object or a list of the state. A scan reads a few texts and numbers of most records, and nothing else. So
@@ -29,7 +35,7 @@ export class DraftHandler implements ProxyHandler<object> {
     this.original = original;
     this.parent = parent;
     this.step = step;
-    this.proxy = new Proxy(Array.isArray(original) ? targets.list : targets.object, this);
+    this.proxy = new Proxy(Array.isArray(original) ? new ListTarget() : new ObjectTarget(), this);
   }
 
   get draft(): Draft {
@@ -37,7 +43,7 @@ export class DraftHandler implements ProxyHandler<object> {
   }
 
   get(target: object, key: string | symbol): unknown {
-    if (this.#draft === undefined && target === targets.object && typeof key === 'string' && !this.call.isOver) {
+    if (this.#draft === undefined && !Array.isArray(target) && typeof key === 'string' && !this.call.isOver) {
       const value = this.call.view.get(this.original, key);
       if (value !== undefined && !isContainer(value)) return value;
     }
@@ -50,6 +56,7 @@ export class DraftHandler implements ProxyHandler<object> {
   }
 
   defineProperty(target: object, key: string | symbol, descriptor: PropertyDescriptor): boolean {
+    if (this.draft.isFrozen && !('value' in descriptor)) return Reflect.defineProperty(target, key, descriptor);
     if (!('value' in descriptor) || descriptor.enumerable !== true)
       throw new TypeError('the state cannot have getters, setters or hidden properties');
     return this.set(target, key, descriptor.value);
@@ -70,12 +77,25 @@ export class DraftHandler implements ProxyHandler<object> {
 
   getOwnPropertyDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
     const value = this.draft.own(key);
-    const isOrdinary = key !== 'length' || target !== targets.list;
+    if (this.draft.isFrozen) return Reflect.getOwnPropertyDescriptor(target, key);
+    const isOrdinary = key !== 'length' || !Array.isArray(target);
     return value === absent ? undefined : { value, writable: true, enumerable: isOrdinary, configurable: isOrdinary };
   }
 
-  preventExtensions(): never {
-    throw new TypeError('the state cannot be frozen or sealed');
+  /** immer freezes its result, including the parts of the state that the result has kept. Only the draft freezes, so that ends with the call. */
+  preventExtensions(target: object): boolean {
+    const { draft } = this;
+    if (draft.isFrozen) return true;
+    const keys = draft.keys();
+    this.call.meter.add(draftBytes.frozenSlot * keys.length);
+    Reflect.setPrototypeOf(target, this.getPrototypeOf(target));
+    for (const key of keys) Reflect.set(target, key, draft.own(key));
+    draft.isFrozen = true;
+    return Reflect.preventExtensions(target);
+  }
+
+  getPrototypeOf(target: object): object {
+    return Array.isArray(target) ? Array.prototype : Object.prototype;
   }
 
   setPrototypeOf(): never {

@@ -14,8 +14,8 @@ export interface Call {
   isOver: boolean;
 }
 
-/** The heap of a proxy with its handler, of a draft, of its collections once it has changed, of a stored slot, and of a listed key. */
-export const draftBytes = { proxy: 144, draft: 128, changed: 256, slot: 96, key: 64 } as const;
+/** The heap of a proxy with its handler, of a draft, of its collections once it has changed, of a stored slot, of a frozen slot, and of a listed key. */
+export const draftBytes = { proxy: 144, draft: 128, changed: 256, slot: 96, frozenSlot: 48, key: 64 } as const;
 const draftKey = Symbol('draft');
 
 /** Returns the draft behind a proxy. Throws if the call of that draft is over. */
@@ -36,6 +36,8 @@ export abstract class Draft<Slot extends Key = Key> {
   changed: Draft<Slot>[] | undefined;
   /** The key or index of the original in its parent. */
   readonly step: Slot;
+  /** True once the mutation has frozen or sealed the proxy. */
+  isFrozen = false;
   protected readonly call: Call;
   readonly #parent: Draft | undefined;
   /** Most drafts have one child, and need no collection. */
@@ -79,6 +81,9 @@ export abstract class Draft<Slot extends Key = Key> {
   set(key: string | symbol, value: unknown): void {
     this.check();
     if (typeof key === 'symbol' || key === '__proto__') throw new TypeError(`the state cannot have the key ${String(key)}`);
+    // `Object.assign(state, reducer(state, action))` writes equal values to a frozen state if the action changes nothing.
+    if (this.isFrozen && this.read(key) === value) return;
+    this.checkUnfrozen();
     this.write(key, value);
   }
 
@@ -119,6 +124,13 @@ export abstract class Draft<Slot extends Key = Key> {
     this.call.meter.add(draftBytes.changed);
     this.#parent?.markChanged().push(this);
     return (this.changed = []);
+  }
+
+  protected checkUnfrozen(): void {
+    if (this.isFrozen)
+      throw new TypeError(
+        "this part of the state was frozen earlier in the mutation, as immer does with its results. Change it before that, or call immer's setAutoFreeze(false)",
+      );
   }
 
   protected check(): void {

@@ -52,6 +52,7 @@ export class ListDraft extends Draft<number> implements Items {
 
   /** Replaces `count` items with `length` new items, of which those beyond `items` are holes. */
   replace(start: number, count: number, items: readonly unknown[], length: number = items.length): void {
+    this.checkUnfrozen();
     const [first, end] = [this.#split(start), this.#split(start + count)];
     const before = this.pieces[first - 1];
     const isExtended = before !== undefined && before[0] + before[1] === this.#nextSlot;
