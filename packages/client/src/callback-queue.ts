@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host, Outcome, ReadReport } from '@quorate/interface';
+import { receivedError } from '@quorate/interface/internal';
 import type { Done, Operation, Reason } from './operation.ts';
 
 interface PendingCallback {
@@ -25,7 +26,7 @@ export class CallbackQueue {
     const { done } = operation;
     if (done === undefined) return;
     operation.done = undefined;
-    const error = new ConsensusError(reason.code, reason.text, outcome, reason.leader);
+    const error = receivedError(reason.text, (text) => new ConsensusError(reason.code, text, outcome, reason.leader));
     this.#pending.push({ done, error, result: undefined });
   }
 

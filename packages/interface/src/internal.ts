@@ -18,3 +18,4 @@ export { fragmentsBit, pacedClientVersion } from './pacing/format.ts';
 export { heldFileAdvice, heldFilePauseMs, HeldFileRetries, mayBeHeld } from './storage/held-files.ts';
 export { directorySyncFlags, lacksDirectorySync } from './storage/directory-sync.ts';
 export { type PoolProbe, poolProbeKey } from './pool-probe.ts';
+export { causeLine, fieldsOf, receivedError, type Thrown, withCause } from './causes.ts';

@@ -1,12 +1,12 @@
 import { ConsensusError, consensusErrorCodes, decodeText, encodeText } from '@quorate/interface';
 import type { ConsensusErrorCode, Host, Lane } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { causeLine, receivedError, splitCode } from '@quorate/interface/internal';
 import type { NodeId } from '../identifiers.ts';
 import { channels, describeSaturation } from '../network/node-network.ts';
 import type { Channel, NodeNetwork } from '../network/node-network.ts';
 
 // A message is its kind (u8), the id of the request (u32, little-endian) and a body.
-// The body of an error is a byte that is 1 if the outcome is unknown, and the text `E_NAME: text`.
+// The body of an error is a byte that is 1 if the outcome is unknown, and the text `E_NAME: text`, which may end with a cause.
 const kinds = { request: 1, response: 2, error: 3 } as const;
 const headerBytes = 5;
 const maxResponseBytes = 16 * 1024 * 1024;
@@ -113,7 +113,10 @@ export class Exchange {
     const error = response instanceof ConsensusError ? response : this.sendResponse(node, id, response);
     // If not even the error can be queued, the request ends with its deadline.
     if (error !== undefined)
-      this.send(node, kinds.error, id, [Uint8Array.of(Number(error.outcome === 'unknown')), encodeText(error.message)]);
+      this.send(node, kinds.error, id, [
+        Uint8Array.of(Number(error.outcome === 'unknown')),
+        encodeText(error.message + causeLine(error)),
+      ]);
   }
 
   private sendResponse(node: NodeId, id: number, chunks: readonly Uint8Array[]): ConsensusError | undefined {
@@ -158,9 +161,8 @@ function decodeError(body: Uint8Array): ConsensusError {
   const { code, text } = splitCode(message);
   const known = consensusErrorCodes.find((one) => one === code);
   // A newer release may have more codes.
-  return new ConsensusError(
-    known ?? 'E_UNAVAILABLE',
+  return receivedError(
     known === undefined ? message : text,
-    body[0] === 0 ? 'not-applied' : 'unknown',
+    (own) => new ConsensusError(known ?? 'E_UNAVAILABLE', own, body[0] === 0 ? 'not-applied' : 'unknown'),
   );
 }

@@ -1,4 +1,5 @@
 import { decodeText } from '@quorate/interface';
+import { fieldsOf } from '@quorate/interface/internal';
 import type { Patches } from '@quorate/replica/internal';
 import type { Timed } from '../state/deploys/plain-deploys.ts';
 import { plainProblem } from '../state/plain-data.ts';
@@ -80,7 +81,7 @@ export class PlainReads<State extends object> {
       return { error: ['E_STATE_MACHINE', `${name} must return a JSON value synchronously, but its ${problem}.`] };
     } catch (error) {
       if (meter.problem !== undefined) return { error: ['E_TOO_LARGE', meter.problem] };
-      return { error: ['E_STATE_MACHINE', `${name} threw ${this.#parts.describe(error)}`] };
+      return { error: ['E_STATE_MACHINE', `${name} threw ${this.#parts.describe(error)}`], thrown: fieldsOf(error) };
     }
   }
 }

@@ -1,4 +1,5 @@
 import { argumentError, ConsensusError, decodeText, describeValue, encodeText } from '@quorate/interface';
+import { type Thrown, withCause } from '@quorate/interface/internal';
 import { plainProblem } from '../state/plain-data.ts';
 
 // A query travels as its JSON, so that a `clientGuard` reads it as it reads a command.
@@ -7,6 +8,8 @@ import { plainProblem } from '../state/plain-data.ts';
 export interface QueryAnswer {
   readonly result?: unknown;
   readonly error?: readonly [code: 'E_STATE_MACHINE' | 'E_TOO_LARGE' | 'E_VERSION', text: string];
+  /** What the query threw. Older releases neither write nor read this field. */
+  readonly thrown?: Thrown;
 }
 
 /** It tells an answer from whatever an older release or another state machine makes of the request. */
@@ -43,8 +46,8 @@ export function decodeResult(bytes: Uint8Array): unknown {
       'not-applied',
     );
   }
-  const { result, error } = JSON.parse(text.slice(answerPrefix.length)) as QueryAnswer;
-  if (error !== undefined) throw new ConsensusError(...error, 'not-applied');
+  const { result, error, thrown } = JSON.parse(text.slice(answerPrefix.length)) as QueryAnswer;
+  if (error !== undefined) throw withCause(new ConsensusError(...error, 'not-applied'), thrown);
   return result;
 }
 

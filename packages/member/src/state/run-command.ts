@@ -1,5 +1,6 @@
 import { argumentError, decodeText } from '@quorate/interface';
 import type { ApplySink, StateMachine } from '@quorate/interface';
+import { fieldsOf } from '@quorate/interface/internal';
 import { type Answer, answerOf, encodeAnswer } from './answers.ts';
 import type { PlainDeploys } from './deploys/plain-deploys.ts';
 import type { EarlyChecks } from './early-checks.ts';
@@ -34,7 +35,7 @@ export function running<State extends object, Command>(
       answer = out.awaited ? answerOf(reply, checked) : {};
     } catch (error) {
       if (isStackOverflow(error)) throw error;
-      answer = { error: checks.threw(textOf(error), stamp) };
+      answer = { error: checks.threw(textOf(error), stamp), ...(out.awaited && { thrown: fieldsOf(error) }) };
     }
     sink = undefined;
     rules.afterCommand(state, stamp);

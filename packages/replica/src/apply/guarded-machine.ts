@@ -12,7 +12,7 @@ import type {
   StateMachine,
   Tenure,
 } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { fieldsOf, splitCode, withCause } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 
@@ -334,7 +334,8 @@ export class GuardedMachine<M> {
         `${error.message} The caller got this error. Further errors of this method are not logged.${stackOf(cause)}`,
       );
     this.loggedMethods.add(method);
-    return cause === undefined ? error : Object.assign(error, { cause });
+    if (cause === undefined) return error;
+    return cause instanceof Error ? Object.assign(error, { cause }) : withCause(error, fieldsOf(cause));
   }
 
   private stop(method: string, what: string, advice: string, cause?: unknown): MemberStop {

@@ -1,6 +1,6 @@
 import { decodeText } from '@quorate/interface';
 import type { Index, Stamp } from '@quorate/interface';
-import { applicationOf, type Patches } from '../deploys/application.ts';
+import { type Application, applicationOf, type Patches } from '../deploys/application.ts';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
 import { TimeMarks } from '../time/time-marks.ts';
 import { CommandIdTable } from './command-id-table.ts';
@@ -53,6 +53,7 @@ export class Interpreter {
   /** Holds the envelope of the current entry. */
   reader: EnvelopeReader = new EnvelopeReader();
   private readonly patches: Patches | undefined;
+  private readonly storedReply: Application['storedReply'] | undefined;
   private readonly owner: { versionInForce: number };
   private readonly machine: { readonly version: number };
 
@@ -61,6 +62,7 @@ export class Interpreter {
     this.owner = owner;
     this.machine = machine;
     this.patches = applicationOf(machine)?.patches;
+    this.storedReply = applicationOf(machine)?.storedReply;
   }
 
   /** True if the reply to the current command becomes part of the replicated state. */
@@ -129,7 +131,8 @@ export class Interpreter {
   /** Takes the state machine's reply to the current command. */
   finish(reply: Uint8Array): void {
     const { reader } = this;
-    if (reader.kind === envelopeKinds.sessionCommand) this.sessions.store(reader.session, reader.sessionSequence, reply);
+    if (reader.kind === envelopeKinds.sessionCommand)
+      this.sessions.store(reader.session, reader.sessionSequence, this.storedReply?.(reply) ?? reply);
     else if (reader.kind === envelopeKinds.idCommand) {
       const { text: id, checksum } = reader.id();
       // The reply is copied, because its caller may modify it, and because it may be a small part of a large buffer.

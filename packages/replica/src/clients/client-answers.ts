@@ -1,5 +1,6 @@
 import { ConsensusError, consensusErrorCodes, encodeText, reportedMethods } from '@quorate/interface';
 import type { ClientResults, LinkId, ReadReport, Transport } from '@quorate/interface';
+import { causeLine } from '@quorate/interface/internal';
 import type { AnswerConsumer } from '../reads/reads.ts';
 import type { ReplySink } from '../commands/waiters.ts';
 
@@ -26,8 +27,11 @@ function wireCode({ code, outcome }: ConsensusError): number {
  * Returns the error text to send, which is empty unless it is asked for or older clients do not know the code. Sending a text with every rejection
  * would be too expensive under overload.
  */
-function wireText({ code, message }: ConsensusError, explains: boolean): Uint8Array {
-  return isKnownToAll(code) && !explains ? nothing : encodeText(message.slice(0, maxTextLength));
+function wireText(error: ConsensusError, explains: boolean, maxBytes: number): Uint8Array {
+  if (isKnownToAll(error.code) && !explains) return nothing;
+  const text = error.message.slice(0, maxTextLength);
+  // A code unit takes up to three bytes.
+  return encodeText(text + causeLine(error, maxBytes / 3 - text.length));
 }
 
 /** The next large response for a client is built only once the client's send queue is below this size. */
@@ -110,7 +114,7 @@ export class Answers implements ReplySink {
     this.open.delete(number);
     if (!this.link.up) return;
     const problem = error ?? this.tooLarge(result);
-    const bytes = problem === undefined ? (result ?? nothing) : wireText(problem, explains);
+    const bytes = problem === undefined ? (result ?? nothing) : wireText(problem, explains, this.link.maxBytes);
     this.numbers.push(number);
     this.codes.push(problem === undefined ? 0 : wireCode(problem));
     this.lengths.push(bytes.length);

@@ -1,5 +1,14 @@
 import { at, decodeText, encodeText } from '@quorate/interface';
-import type { ConsensusErrorCode, Forward, ForwardRefused, LinkId, MemberId, PrepareFailed } from '@quorate/interface';
+import type {
+  ConsensusError,
+  ConsensusErrorCode,
+  Forward,
+  ForwardRefused,
+  LinkId,
+  MemberId,
+  PrepareFailed,
+} from '@quorate/interface';
+import { causeLine } from '@quorate/interface/internal';
 import { EnvelopeReader, isLeaderOnly } from '../apply/envelope.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
@@ -26,6 +35,8 @@ export interface BatchPart {
 export interface FailedPrepare {
   readonly position: number;
   readonly why: string;
+  /** The error whose cause follows the text, as far as there is room. */
+  readonly error?: ConsensusError;
 }
 
 /** The maximum length of that error text, in UTF-16 code units. */
@@ -161,8 +172,11 @@ export class Forwarding<M> {
    */
   reportPrepareFailures(link: LinkId, token: number, commands: readonly FailedPrepare[]): void {
     const { forwardBytes } = this.member.options.limits;
-    const longest = Math.min(maxReasonLength, Math.floor(forwardBytes / characterBytes / commands.length));
-    const raw = commands.map(({ why }) => encodeText(why.slice(0, longest)));
+    const longest = Math.floor(forwardBytes / characterBytes / commands.length);
+    const raw = commands.map(({ why, error }) => {
+      const text = why.slice(0, Math.min(maxReasonLength, longest));
+      return encodeText(error === undefined ? text : text + causeLine(error, longest - text.length));
+    });
     const places = commands.map(({ position }) => position);
     this.links.sendRuntime(link, 'log', { kind: 'unprepared', token, places, lengths: raw.map(({ length }) => length) }, raw);
   }

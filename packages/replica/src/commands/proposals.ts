@@ -275,7 +275,7 @@ export class Proposals<M> {
         : this.staging.addStamped(raw, frame.start, length, stamp, flags);
       if (backlog !== undefined && !isDropped) this.ran();
       if (error !== undefined)
-        unprepared.push({ position: frame.count, why: keepsCode(error.code) ? error.message : textOf(error) });
+        unprepared.push({ position: frame.count, why: keepsCode(error.code) ? error.message : textOf(error), error });
       frame.start += length;
     }
     this.lastForwarder = link;

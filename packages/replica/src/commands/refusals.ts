@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import type { ConsensusError, ConsensusErrorCode, LinkId, PrepareFailed, RejectReason } from '@quorate/interface';
-import { splitCode, textOf } from '@quorate/interface/internal';
+import { receivedError, splitCode, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
 import { stalledAdvice } from '../disk-health/disk-health.ts';
@@ -140,7 +140,7 @@ export class Refusals<M> {
   unprepared(sequence: number, error: ConsensusError): void {
     const { member, waiters } = this.parts;
     const reported = waiters.isUnknown(sequence) ? member.error(error.code, textOf(error), 'unknown') : error;
-    this.end(sequence, reported);
+    this.end(sequence, error.cause === undefined ? reported : Object.assign(reported, { cause: error.cause }));
   }
 
   /** Handles the leader's report that `prepare` failed for some forwarded commands. Returns false if the message is malformed. */
@@ -151,7 +151,9 @@ export class Refusals<M> {
       const { code, text } = splitCode(why);
       this.unprepared(
         sequence,
-        keepsCode(code) ? member.error(code, text, 'not-applied') : member.error('E_STATE_MACHINE', why, 'not-applied'),
+        keepsCode(code)
+          ? member.error(code, text, 'not-applied')
+          : receivedError(why, (own) => member.error('E_STATE_MACHINE', own, 'not-applied')),
       );
     });
   }

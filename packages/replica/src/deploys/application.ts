@@ -16,6 +16,8 @@ export interface Application {
   needsLog(): boolean;
   /** Upgrades a copy of the current state in a few steps, and returns why that has failed. */
   tryUpgrade(version: number): Iterator<undefined, string | undefined>;
+  /** Returns the form of a reply that a client's session stores. */
+  readonly storedReply: (reply: Uint8Array) => Uint8Array;
   readonly patches: Patches;
   /** Called once, before the replica starts. */
   attach(context: ApplicationContext): void;

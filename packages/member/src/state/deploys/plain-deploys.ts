@@ -1,4 +1,5 @@
 import { type Application, type ApplicationContext, applicationKey, type CallKind } from '@quorate/replica/internal';
+import { storedReply } from '../answers.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { CommandChecks } from './command-checks.ts';
 import { StateRules } from './state-rules.ts';
@@ -37,6 +38,7 @@ export function plainDeploys<State extends object>(
   const application: Application = {
     name: definition.name,
     patches,
+    storedReply,
     commandTypes: checks.types && [...checks.types],
     callTypes: [...(checks.types ?? []), ...Object.keys(definition.queries ?? {})],
     needsLog: () => rules.isInDoubt,

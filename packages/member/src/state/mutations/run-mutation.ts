@@ -1,5 +1,6 @@
 import { argumentError } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import { fieldsOf } from '@quorate/interface/internal';
 import type { CallMeter } from '../memory/call-meter.ts';
 import { plainSize } from '../memory/plain-size.ts';
 import { checkPlain, isPromise, textOf } from '../plain-values.ts';
@@ -9,7 +10,7 @@ import { encodingSize } from './draft/value-sizes.ts';
 import type { Effects } from './patches/patch-format.ts';
 import type { View } from './patches/store.ts';
 import { withCopies } from './patches/writes.ts';
-import { fieldsOf, type Refusal } from './refusals.ts';
+import type { Refusal } from './refusals.ts';
 
 export type Mutations = Pick<StateDefinition<object, unknown, unknown>, 'name' | 'apply' | 'prepare' | 'runsOnLeader'>;
 
@@ -53,7 +54,7 @@ export function runMutation(
       if (reply !== undefined) answer = `{"reply":${meteredJson(reply, 'answer', meter)}}`;
     } catch (error) {
       // The error may hold parts of the draft, which end with this function.
-      thrown = fieldsOf(error);
+      thrown = fieldsOf(error, Infinity);
       throw error instanceof Error ? error : JSON.stringify(thrown);
     }
   };
@@ -63,7 +64,7 @@ export function runMutation(
     return { writes, resolved, heldBytes: meter.keptBytes, events, answer };
   } catch (error) {
     if (meter.problem !== undefined) return refused(`${meter.problem} Nothing was changed.`, { code: 'E_TOO_LARGE' });
-    thrown ??= fieldsOf(error);
+    thrown ??= fieldsOf(error, Infinity);
     const why = textOf(error).slice(0, maxTextLength) + (thrown['name'] === 'DataCloneError' ? cloneAdvice : '');
     return refused(`a mutation of ${definition.name} failed, and changed nothing: ${why}`, { code: 'E_STATE_MACHINE', thrown });
   } finally {
