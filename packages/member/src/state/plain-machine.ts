@@ -52,6 +52,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     state: () => state,
     install,
     threw: (what, stamp): string => checks.threw(what, stamp),
+    onBug: (command, what): void => checks.mutationThrew(command, what),
     timed: (command, run): Uint8Array => timed('mutation', checks.nameOf(command), run),
   });
   const { rules, checks, timed, hooks }: PlainDeploys = plainDeploys(definition, () => ({ state, from: stateVersion }), patches);

@@ -65,18 +65,29 @@ export class CommandChecks {
 
   /** Returns the caller's text for an exception of `apply`, and logs it. Clients can cause such exceptions at any rate. */
   threw(what: string, { index }: Stamp): string {
-    const [text, context] = [`apply of ${this.#name} threw ${what}`, this.#context()];
+    const text = `apply of ${this.#name} threw ${what}`;
+    this.#warn(`at entry ${index}, ${text} What it had changed by then remains.`);
+    return text;
+  }
+
+  /** Logs a programming error in a mutation, because its caller may take the error for a refusal. */
+  mutationThrew(command: unknown, what: string): void {
+    const type = this.nameOf(command);
+    this.#warn(
+      `${type === '' ? 'a mutation' : `the mutation ${JSON.stringify(type)}`} of ${this.#name} threw ${what} Nothing was changed. To refuse a call without this warning, throw an Error or a class of your own.`,
+    );
+  }
+
+  #warn(text: string): void {
+    const context = this.#context();
     if (context === undefined || context.now() < this.#nextLogMs) {
       this.#unlogged += 1;
-      return text;
+      return;
     }
     const others = this.#unlogged === 0 ? '' : `, and ${this.#unlogged} were left out`;
-    context.warn(
-      `E_STATE_MACHINE: at entry ${index}, ${text} What it had changed by then remains. One exception a minute is logged${others}.`,
-    );
+    context.warn(`E_STATE_MACHINE: ${text} One exception a minute is logged${others}.`);
     this.#nextLogMs = context.now() + logIntervalMs;
     this.#unlogged = 0;
-    return text;
   }
 }
 

@@ -6,7 +6,7 @@ import { Overlay } from './patches/overlay.ts';
 import { encodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
 import { applyWrites, type Write } from './patches/writes.ts';
-import { type Mutations, refused, runMutation } from './run-mutation.ts';
+import { type Mutations, type OnBug, refused, runMutation, tooLarge } from './run-mutation.ts';
 
 interface Prepared {
   readonly id: string;
@@ -19,6 +19,7 @@ interface Settings {
   readonly name: string;
   readonly maxBytes: number;
   readonly callLimit: CallLimit | undefined;
+  readonly onBug?: OnBug;
 }
 
 interface Pending {
@@ -57,14 +58,13 @@ export class Chain {
 
   /** Returns the patch of a command. It leaves no trace unless `proposed` is called next. `head` is the base of the first patch. */
   prepare(command: unknown, stamp: Stamp, head: string): Uint8Array {
-    const { name, maxBytes, callLimit } = this.#settings;
+    const { name, maxBytes, callLimit, onBug } = this.#settings;
     const [base, id] = [this.#last ?? head, `${name}.${++this.#count}`];
     const meter = new CallMeter('mutation', callLimit);
-    let outcome = runMutation(this.#definition, { state: this.#state, view: this.#overlay, meter }, command, stamp);
+    let outcome = runMutation(this.#definition, { state: this.#state, view: this.#overlay, meter, onBug }, command, stamp);
     let patch = encodePatch(base, id, outcome);
     if (patch.length > maxBytes) {
-      const what = `the changes, events and reply of this mutation have ${patch.length} bytes, but the limit is ${maxBytes}`;
-      outcome = refused(`${what}. Nothing was changed. Split the mutation.`, { code: 'E_TOO_LARGE' });
+      outcome = tooLarge(outcome, patch.length, maxBytes);
       patch = encodePatch(base, id, outcome);
     }
     this.#prepared = { id, writes: outcome.resolved, bytes: patch.length, heldBytes: outcome.heldBytes };

@@ -12,7 +12,7 @@ import { Chain } from './chain.ts';
 import { decodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
 import { applyWrites, withCopies, type Write } from './patches/writes.ts';
-import type { Mutations } from './run-mutation.ts';
+import type { Mutations, OnBug } from './run-mutation.ts';
 import { slicedRestore } from './snapshots/sliced-restore.ts';
 import { SlicedSnapshots } from './snapshots/sliced-snapshots.ts';
 
@@ -23,6 +23,7 @@ export interface StateOwner {
   install(state: object, text: string, version?: number): void;
   /** Logs an exception, and returns the text for the caller. */
   threw(what: string, stamp: Stamp): string;
+  readonly onBug: OnBug;
   /** Measures the making of a command's patch. */
   timed(command: unknown, run: () => Uint8Array): Uint8Array;
 }
@@ -75,7 +76,8 @@ export class PatchedState implements Patches {
   }
 
   open(name: string, maxBytes: number): void {
-    this.#chain = new Chain(this.#definition, () => this.#stateForChain(), { name, maxBytes, callLimit: this.callLimit });
+    const settings = { name, maxBytes, callLimit: this.callLimit, onBug: this.#owner.onBug };
+    this.#chain = new Chain(this.#definition, () => this.#stateForChain(), settings);
   }
 
   close(): void {

@@ -1,4 +1,4 @@
-import { argumentError } from '@quorate/interface';
+import { argumentError, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import { fieldsOf } from '@quorate/interface/internal';
 import type { CallMeter } from '../memory/call-meter.ts';
@@ -21,6 +21,13 @@ export interface Outcome extends Effects {
   readonly heldBytes: number;
 }
 
+/** Is told of an exception that points to a mistake in a mutation, with the text that the caller gets. */
+export type OnBug = (command: unknown, text: string) => void;
+
+/** The language throws these errors. A program that refuses a call throws `Error`, a class of its own, or an error with a `code`. */
+const languageErrors: ReadonlySet<unknown> = new Set(['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError', 'URIError']);
+const replyAdvice =
+  'An arrow function without braces returns the value that it assigns. If the caller needs no reply, write (state) => { state.list = …; }. Otherwise return less.';
 const maxTextLength = 2000;
 const cloneAdvice = ' The state in a mutation is a proxy: copy a part of it with JSON.parse(JSON.stringify(part)).';
 
@@ -30,7 +37,7 @@ const cloneAdvice = ' The state in a mutation is a proxy: copy a part of it with
  */
 export function runMutation(
   definition: Mutations,
-  on: { state: object; view: View; meter: CallMeter },
+  on: { state: object; view: View; meter: CallMeter; onBug?: OnBug | undefined },
   command: unknown,
   stamp: Stamp,
 ): Outcome {
@@ -39,9 +46,17 @@ export function runMutation(
   let answer = '{}';
   let thrown: Refusal['thrown'];
   let isOver = false;
+  let replyBytes = 0;
   const emit = (event: object): void => {
     if (isOver) throw argumentError('emit() was called after the mutation had returned. Call it within the mutation.');
     events.push(meteredJson(event, 'event', meter));
+  };
+  const encodeReply = (reply: unknown): void => {
+    const before = meter.bytes;
+    // If the meter ends the call in this function, the reply is the reason, unless the mutation has caught the meter's error before.
+    if (meter.problem === undefined) replyBytes = Infinity;
+    answer = `{"reply":${meteredJson(reply, 'answer', meter)}}`;
+    replyBytes = meter.bytes - before;
   };
   const mutate = (draft: object): void => {
     try {
@@ -51,7 +66,7 @@ export function runMutation(
         (reply as PromiseLike<unknown>).then(undefined, () => undefined);
         throw new TypeError('a mutation must be synchronous, but returned a promise');
       }
-      if (reply !== undefined) answer = `{"reply":${meteredJson(reply, 'answer', meter)}}`;
+      if (reply !== undefined) encodeReply(reply);
     } catch (error) {
       // The error may hold parts of the draft, which end with this function.
       thrown = fieldsOf(error, Infinity);
@@ -63,13 +78,36 @@ export function runMutation(
     const resolved = withCopies(writes, state, view, (copy) => countCopy(plainSize(copy), meter));
     return { writes, resolved, heldBytes: meter.keptBytes, events, answer };
   } catch (error) {
-    if (meter.problem !== undefined) return refused(`${meter.problem} Nothing was changed.`, { code: 'E_TOO_LARGE' });
+    if (meter.problem !== undefined) {
+      const advice = replyBytes > meter.bytes / 4 ? ` Its reply needs much of that memory. ${replyAdvice}` : '';
+      return refused(`${meter.problem} Nothing was changed.${advice}`, { code: 'E_TOO_LARGE' });
+    }
     thrown ??= fieldsOf(error, Infinity);
     const why = textOf(error).slice(0, maxTextLength) + (thrown['name'] === 'DataCloneError' ? cloneAdvice : '');
+    if (isBug(error)) on.onBug?.(command, why);
     return refused(`a mutation of ${definition.name} failed, and changed nothing: ${why}`, { code: 'E_STATE_MACHINE', thrown });
   } finally {
     isOver = true;
   }
+}
+
+function isBug(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  const { code } = error as { readonly code?: unknown };
+  // `E_USAGE` reports a reply or an event that is not JSON, and the codes of Node's own errors begin with `ERR_`.
+  if (code === 'E_USAGE' || error.name === 'DataCloneError') return true;
+  const isPlain =
+    code === undefined ? error.constructor.name === error.name : typeof code === 'string' && code.startsWith('ERR_');
+  return isPlain && languageErrors.has(error.name);
+}
+
+/** Returns the refusal that replaces an outcome whose patch exceeds the limit. */
+export function tooLarge({ answer }: Outcome, patchBytes: number, maxBytes: number): Outcome {
+  const replyBytes = answer.startsWith('{"reply"') ? encodeText(answer).length : 0;
+  const what = `the changes, events and reply of this mutation have ${patchBytes} bytes, but the limit is ${maxBytes}`;
+  const advice =
+    patchBytes - replyBytes > maxBytes ? 'Split the mutation.' : `Its reply has ${replyBytes} of those bytes. ${replyAdvice}`;
+  return refused(`${what}. Nothing was changed. ${advice}`, { code: 'E_TOO_LARGE' });
 }
 
 function meteredJson(value: unknown, kind: 'answer' | 'event', meter: CallMeter): string {
