@@ -9,6 +9,7 @@ import type { NodeContext } from '../node/node-context.ts';
 import type { NodeRuntime } from '../node/node-runtime.ts';
 import { adminCalls } from './admin-calls.ts';
 import type { AdminCalls } from './admin-calls.ts';
+import { deployStatus, type DeployStatus } from './deploy-status.ts';
 import { divergenceStatus, type DivergenceStatus, imposeGroupState } from './divergence-calls.ts';
 import { groupHandle } from './group.ts';
 import type { GroupOf } from './group.ts';
@@ -37,13 +38,11 @@ export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls
   metrics(): string;
   /**
    * Returns the memory that this node's replicas use together with its limit, the repairs and unfinished changes of nodes, the features
-   * that nodes hold back, the nodes that are slow or have a wrong clock, and its certificates. `memory`
+   * and upgrades that are held back, the nodes that are slow or have a wrong clock, and its certificates. `memory`
    * and `certificates` are absent unless `@quorate/server` runs the node.
    */
-  status(): Pick<
-    ReplicaStatus,
-    'memory' | 'repairs' | 'pendingChanges' | 'pendingFeatures' | 'slowMembers' | 'skewedClocks' | 'certificates'
-  > &
+  status(): Pick<ReplicaStatus, 'memory' | 'repairs' | 'pendingChanges' | 'slowMembers' | 'skewedClocks' | 'certificates'> &
+    DeployStatus &
     DivergenceStatus & {
       /** Present while links carry less than this node sends: the name of each other node, and the rate that its link does carry. */
       readonly saturatedLinks?: readonly { readonly node: string; readonly bytesPerSecond: number }[];
@@ -108,7 +107,7 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
         ...divergenceStatus(context),
         ...(repairs && { repairs }),
         ...(pendingChanges && { pendingChanges }),
-        ...(pendingFeatures && { pendingFeatures }),
+        ...deployStatus(context, pendingFeatures),
         ...(slowMembers && { slowMembers }),
         ...(skewedClocks && { skewedClocks }),
         ...(certificates && { certificates }),

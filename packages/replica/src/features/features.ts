@@ -156,8 +156,9 @@ export class Features<M> {
   status(): Pick<ReplicaStatus, 'pendingFeatures'> {
     const { roster, share, options } = this.parts.member;
     const hasAll = ({ id }: MemberInfo): boolean => id === options.self || this.announced.get(id) === this.own;
-    if (share !== undefined || roster.config.members.every(hasAll)) return {};
-    const pendingFeatures = allFeatures
+    if (roster.config.members.every(hasAll)) return {};
+    // The directory of a node reports the features of releases. Only its groups know which programs have mutations.
+    const pendingFeatures = (share === undefined ? allFeatures : (['mutations'] as const))
       // Only a state with mutations waits for patches, and it shows that as `mutations`.
       .filter((feature) => feature !== 'patches')
       .filter((feature) => 'ofAll' in featureTable[feature] && hasFeature(this.own, feature) && !this.isActive(feature))
