@@ -1,38 +1,35 @@
-import { at, ConsensusError } from '@quorate/interface';
+import { at } from '@quorate/interface';
 import type { Member } from '@quorate/member';
 import type { ClusterControls } from '../cluster/cluster-controls.ts';
 import type { MemberMachine } from '../cluster/member-machine.ts';
 import { usage } from '../cluster/options.ts';
 import { firstDifference, valueText } from '../fuzz/failure/value-text.ts';
-import type { FuzzCall } from '../fuzz/options.ts';
 import type { Random } from '../fuzz/random.ts';
+import { advice, DeployClients, failed, pauseMs } from './deploy-clients.ts';
 import { resolveDeployOptions } from './deploy-options.ts';
 import type { DeployOptions } from './deploy-options.ts';
 import { CodeComparison } from './code-comparison.ts';
 
-const clients = 4;
-const pauseMs = 20;
 const maxReadRounds = 500;
-const advice = 'Keep the old commands and what they do. For a change, raise "version" once, and branch on stamp.version.';
 const moveAdvice = 'Mutations run as commands while a member has "commands", so this deploy must change nothing else.';
 
 /** One call of a test cluster's `deploy`. */
 export class RollingDeploy {
   readonly #controls: ClusterControls<MemberMachine>;
   readonly #options: DeployOptions;
-  readonly #random: Random;
-  readonly #calls = Array.from({ length: clients }, (): FuzzCall<unknown, unknown>[] => []);
+  readonly #clients: DeployClients;
   readonly #log: { lastError?: string } = {};
-  /** Throws if the two programs differ on a command. */
-  #check: ((command: unknown) => void) | undefined;
-  #nextId = 0;
-  #isDeployed = false;
 
   constructor(controls: ClusterControls<MemberMachine>, given: object, random: Random) {
     controls.checkOpen();
     this.#controls = controls;
     this.#options = resolveDeployOptions(given, at(controls.all, 0).state !== undefined);
-    this.#random = random;
+    this.#clients = new DeployClients(controls.calls(), this.#options, random, (command) =>
+      random
+        .pick(controls.all)
+        .handle()
+        .execute(command as Uint8Array),
+    );
     if (controls.all.length < 2) throw usage('deploy compares members, and this cluster has only one. Raise the option "size".');
   }
 
@@ -56,21 +53,21 @@ export class RollingDeploy {
     const changes = { ...(state && { state }), ...(stateMachine && { stateMachine }) };
     const first = at(all, 0);
     this.#beginChecks(first, await this.#compare('before the deploy'));
-    await this.#serve('before the deploy');
+    await this.#clients.serve('before the deploy');
     await this.#compare('before the deploy');
     // A crash makes the new code replay the log. No command runs meanwhile, because it could overwrite a difference.
     await first.start(changes);
     await this.#compare(`after ${first.name} has crashed and replayed its log through the new code`, advice);
     for (const machine of all.slice(1)) {
-      await this.#load();
+      await this.#clients.load();
       await this.#compare('while old and new code run side by side', advice);
       const closed = machine.handle().close();
-      await this.#load(closed.then(() => machine.start(changes)));
+      await this.#clients.load(closed.then(() => machine.start(changes)));
     }
     await this.#awaitVersion();
     await this.#compare('once all run the new code');
-    this.#isDeployed = true;
-    await this.#serve('after the deploy');
+    this.#clients.isDeployed = true;
+    await this.#clients.serve('after the deploy');
     await this.#compare('after the deploy');
   }
 
@@ -83,8 +80,7 @@ export class RollingDeploy {
     const { machine, ordinal, applied, clusterMs } = first.handle().status();
     const version = machine.versionInForce;
     const pair = new CodeComparison(first.state, state, json, version);
-    this.#check = (command) => {
-      const count = this.#nextId;
+    this.#clients.check = (command, count) => {
       const nowMs = clusterMs + count * pauseMs;
       const stamp = { version, ordinal: ordinal + count, index: applied + count, clusterMs: nowMs, wallMs: nowMs };
       const difference = pair.differenceOf(command, stamp);
@@ -102,46 +98,6 @@ export class RollingDeploy {
       const logged = this.#log.lastError;
       throw logged === undefined ? error : failed(`version ${version} did not become active: ${logged}`);
     });
-  }
-
-  /** Runs a step in which a command must succeed, or the comparisons would prove nothing. */
-  async #serve(when: string): Promise<void> {
-    const errors = await this.#load();
-    if (!errors.includes(undefined)) throw failed(`no command succeeded ${when}: ${errors[0] ?? '"command" returned none.'}`);
-  }
-
-  /** Sends the commands of one step, or else sends until `restart` settles. Returns the error of each, or undefined for a success. */
-  async #load(restart?: Promise<void>): Promise<(string | undefined)[]> {
-    const errors: (string | undefined)[] = [];
-    let left = restart === undefined ? this.#options.commandsPerStep : Infinity;
-    const sending = this.#calls.map(async (calls, client) => {
-      while (left-- > 0) {
-        const command = this.#options.command(this.#random, { client, id: this.#nextId++, calls, isDeployed: this.#isDeployed });
-        if (command !== undefined) errors.push(await this.#send(command, client));
-        await this.#controls.calls().advance(pauseMs);
-      }
-    });
-    // The first task that ends also ends the others, so that none outlives a failed deploy.
-    const tasks = [...(restart === undefined ? [] : [restart]), ...sending].map((task) => task.finally(() => (left = 0)));
-    for (const result of await Promise.allSettled(tasks)) if (result.status === 'rejected') throw result.reason;
-    return errors;
-  }
-
-  async #send(command: unknown, client: number): Promise<string | undefined> {
-    if (!this.#isDeployed) this.#check?.(command);
-    const time = this.#controls.calls();
-    const call = { type: (command as { type?: unknown } | null)?.type, client, command, startMs: time.now() };
-    const member = this.#random.pick(this.#controls.all).handle();
-    try {
-      const reply = await member.execute(command as Uint8Array);
-      at(this.#calls, client).push({ ...call, endMs: time.now(), outcome: 'applied', reply });
-      return undefined;
-    } catch (error) {
-      const { code, outcome, message, cause } = error as ConsensusError;
-      if (code === 'E_USAGE') throw error;
-      at(this.#calls, client).push({ ...call, endMs: time.now(), outcome, code, ...(cause !== undefined && { cause }) });
-      return message;
-    }
   }
 
   /** Returns the JSON on which all members agree. Leader tasks may go on writing, so it reads until all have answered at one index. */
@@ -174,8 +130,4 @@ export class RollingDeploy {
     const answer = await member.read(request, { consistency: 'local', onServed: (report) => void (index = report.index) });
     return { index, json: JSON.stringify(query === undefined ? answer : valueText(answer, Infinity)) };
   }
-}
-
-function failed(text: string): ConsensusError {
-  return new ConsensusError('E_STATE_MACHINE', text, 'unknown');
 }

@@ -22,13 +22,18 @@ export interface NodeSetup extends Pick<TestNodeParts, 'name' | 'region' | 'core
 export class NodeMachine implements Machine {
   readonly name: string;
   readonly number: number;
-  readonly #setup: NodeSetup;
+  #setup: NodeSetup;
   #running: RunningProgram | undefined;
+  #isOpen = false;
 
   constructor(setup: NodeSetup) {
     this.name = setup.name;
     this.number = setup.nodes.numberOf(setup.name);
     this.#setup = setup;
+  }
+
+  get isUp(): boolean {
+    return this.#isOpen && this.#running?.isUp === true;
   }
 
   describe(): string {
@@ -51,6 +56,19 @@ export class NodeMachine implements Machine {
 
   crash(): void {
     this.stop(`${this.name} has crashed. Call cluster.restart('${this.name}'), and get its groups and spaces again.`);
+  }
+
+  /** Crashes the node if it is up, and starts it. Later starts use `open` too. */
+  async restart(open: NodeSetup['open'] = this.#setup.open): Promise<void> {
+    this.crash();
+    this.#setup = { ...this.#setup, open };
+    await this.start();
+  }
+
+  async start(): Promise<void> {
+    this.#isOpen = false;
+    await this.#setup.nodes.open(this.name);
+    this.#isOpen = true;
   }
 
   /** Opens the node on a machine that has just booted. */

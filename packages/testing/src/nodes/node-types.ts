@@ -1,6 +1,7 @@
 import type { CoreKind, Failure, Host, SharedStorage, StateMachine, Transport } from '@quorate/interface';
 import type { Closable } from '@quorate/member';
 import type { TestCluster } from '../cluster/cluster-types.ts';
+import type { DeployLoad } from '../deploy/deploy-options.ts';
 
 /** The options of `openNode` that `testNodes` supplies, for one start of one node. */
 export interface TestNodeParts {
@@ -62,6 +63,30 @@ export interface TestNodes<Node, Name extends string = string>
   pause(node: string | { readonly name: string }, ms: number): void;
   /** Starts a node from its disk, after crashing it if it is up. Rejects as the option `open` does. */
   restart(node: string | { readonly name: string }): Promise<void>;
+  /**
+   * Restarts the nodes in turn with `open`, while clients send commands to one group, and resolves once the new versions of all groups are
+   * active. The first node crashes, so that the new code replays its log. All nodes must be up, and later restarts use `open` too. Rejects
+   * with `E_STATE_MACHINE` if nodes differ on that group's state, or if a replica or an `upgrade` fails; and with the error of a node that
+   * stops or cannot start.
+   *
+   * @example
+   * ```ts
+   * await cluster.deploy({
+   *   open: (parts) => openNode({ ...parts, machines: { counter: next } }),
+   *   group: (node) => node.group('visits', { machine: 'counter' }),
+   *   command: (random) => ({ type: 'add', amount: random.integer(1, 9) }),
+   * });
+   * ```
+   */
+  deploy<NewNode, Command, Reply>(
+    options: {
+      readonly open: (parts: TestNodeParts) => Promise<NewNode>;
+      /** Returns the handle of the group that gets the commands. It is called with nodes of the old code too. */
+      readonly group: (node: NewNode) => { execute(command: Command): Promise<Reply> };
+      /** For a group with a state machine: a read request whose answer covers the state. Default: the whole plain state is compared. */
+      readonly query?: Uint8Array;
+    } & NoInfer<DeployLoad<Command, Reply>>,
+  ): Promise<void>;
   /**
    * Splits the network, in place of an earlier partition. Each argument is a node or a list of nodes that reach only each other, and the
    * remaining nodes form one more side.

@@ -2,12 +2,15 @@ import { at, resolveOptions } from '@quorate/interface';
 import type { CoreKind, OptionTable } from '@quorate/interface';
 import { closable } from '@quorate/member/assembly';
 import { raft } from '@quorate/raft';
+import { createRandomSource, drawKinds } from '@quorate/simulator';
 import { VirtualNodes } from '@quorate/simulator/internal';
 import { ClusterControls } from '../cluster/cluster-controls.ts';
 import type { MemberName } from '../cluster/cluster-types.ts';
 import { callMsRule, usage } from '../cluster/options.ts';
 import type { Program } from '../cluster/running-program.ts';
+import { deployNodes } from '../deploy/node-deploy.ts';
 import { RealEngines } from '../engines/real-engines.ts';
+import { randomOf } from '../fuzz/random.ts';
 import { NodeMachine } from './node-machine.ts';
 import type { TestNodes, TestNodesOptions } from './node-types.ts';
 
@@ -77,15 +80,15 @@ export async function testNodes<
   });
   const controls: ClusterControls<NodeMachine> = new ClusterControls('node', nodes.machines, nodes, engines);
   controls.all.push(...founders.map((founder) => new NodeMachine({ ...founder, core, nodes, engines, open, failed })));
-  await controls.start(({ name }) => nodes.open(name));
+  await controls.start((machine) => machine.start());
+  const random = randomOf(createRandomSource(seed).stream(drawKinds.workload, 0));
   return closable({
     ...controls.calls(),
     nodes: Object.fromEntries(controls.all.map((machine) => [machine.name, machine.handle()])) as Record<MemberName<Size>, Node>,
     async restart(chosen: Parameters<TestNodes<Node>['restart']>[0]) {
       controls.checkOpen();
-      const machine = controls.find(chosen);
-      machine.crash();
-      await nodes.open(machine.name);
+      await controls.find(chosen).restart();
     },
+    deploy: (given: object) => deployNodes(controls, given, random),
   });
 }

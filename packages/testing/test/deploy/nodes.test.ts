@@ -1,0 +1,74 @@
+import { openNode } from '@quorate/groups';
+import { defineState } from '@quorate/member';
+import { expect, test } from 'vitest';
+import { testNodes } from '../../src/index.ts';
+import type { TestNodeParts } from '../../src/index.ts';
+
+const base = { name: 'counter', initial: { total: 0 } };
+const adding = (factor: number) => ({
+  add: (state: { total: number }, { amount }: { amount: number }) => (state.total += factor * amount),
+});
+const withCommands = defineState({ ...base, commands: adding(1) });
+const withMutations = defineState({ ...base, mutations: adding(1) });
+const broken = defineState({ ...base, mutations: adding(1), version: 2, upgrade: () => void JSON.parse('') });
+const kind = { machine: 'counter' } as const;
+const opening = (counter: typeof withCommands) => (parts: TestNodeParts) =>
+  openNode({ ...parts, machines: { counter }, onEvent() {} });
+
+async function started(counter: typeof withCommands) {
+  const programs: Record<string, typeof counter> = {};
+  const cluster = await testNodes({ open: (parts) => opening(programs[parts.name] ?? counter)(parts) });
+  for (const name of ['busy', 'idle']) await (await cluster.nodes.n1.createGroup(name, kind)).execute({ type: 'add', amount: 1 });
+  const deploy = (next: typeof counter) =>
+    cluster.deploy({
+      open: opening(next),
+      group: (node) => node.group('busy', kind),
+      command: (random) => ({ type: 'add', amount: random.integer(1, 9) }),
+      commandsPerStep: 8,
+    });
+  return Object.assign(cluster, { programs, roll: deploy });
+}
+
+test('a deploy resolves once all groups have the new version, and restarts keep the new code', async () => {
+  await using cluster = await started(withMutations);
+  await cluster.roll(defineState({ ...base, mutations: adding(2), version: 2, upgrade: (state) => void (state.total += 100) }));
+  await cluster.restart('n2');
+  expect(await cluster.nodes.n2.group('idle', kind).execute({ type: 'add', amount: 1 })).toBe(103);
+  expect(cluster.nodes.n1.status()).toEqual({});
+});
+
+test('a deploy that changes what a command does fails', async () => {
+  await using cluster = await started(withCommands);
+  await expect(cluster.roll(defineState({ ...base, commands: adding(2) }))).rejects.toThrow(
+    'n1 and n2 differ after n1 has crashed',
+  );
+});
+
+test('a failed upgrade fails the deploy, and nodes show it for each group', async () => {
+  await using cluster = await started(withMutations);
+  await expect(cluster.roll(broken)).rejects.toThrow(/version 2 of the group \w+ did not become active: .*SyntaxError/u);
+  await cluster.advance(10_000);
+  const failures = Object.values(cluster.nodes).flatMap((node) => node.status().failedUpgrade ?? []);
+  for (const group of ['busy', 'idle']) {
+    expect(failures).toContainEqual({ group, version: 2, member: expect.stringMatching(/^n\d$/u), problem: expect.any(String) });
+    expect(cluster.nodes.n1.status().pendingUpgrade).toContainEqual({ group, version: 2, versionInForce: 1 });
+  }
+});
+
+test('nodes show which nodes keep their idle groups from moving to mutations', async () => {
+  await using cluster = await started(withCommands);
+  for (const [name, ...waitsFor] of [['n1', 'n2', 'n3'], ['n2', 'n3'], ['n3']] as const) {
+    cluster.programs[name] = withMutations;
+    await cluster.restart(name);
+    await cluster.advance(20_000);
+    const pending = waitsFor.length === 0 ? undefined : [{ feature: 'mutations', waitsFor, groups: ['busy', 'idle'] }];
+    for (const node of [cluster.nodes.n1, cluster.nodes[name]]) expect(node.status().pendingFeatures).toEqual(pending);
+  }
+});
+
+test('a deploy needs its options, and all nodes up', async () => {
+  await using cluster = await started(withMutations);
+  await expect(cluster.deploy({} as never)).rejects.toMatchObject({ code: 'E_USAGE' });
+  cluster.crash('n2');
+  await expect(cluster.roll(withMutations)).rejects.toThrow("cluster.restart('n2')");
+});
