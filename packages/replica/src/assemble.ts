@@ -200,7 +200,7 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   });
   const isJoining = (): boolean => later().membership.joining.isActive;
   const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice: () => later().membership.joiningAdvice() });
-  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads });
+  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads, clock });
   const commands = { clock, forwarding, proposals, ...deploys };
   return { member, features, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
 }

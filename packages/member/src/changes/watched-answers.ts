@@ -105,7 +105,8 @@ export class WatchedAnswers {
     const watched = this.#watched.get(request);
     if (watched === undefined || changes.isStopped) return 0;
     const startMs = clock.monotonicMs();
-    if (watched.revision !== changes.revision) {
+    // An answer may depend on the time. A watcher that has read a newer answer would otherwise be told of a change in every round.
+    if (watched.revision !== changes.revision || [...watched.polls].some(({ hash }) => hash !== watched.hash)) {
       watched.revision = changes.revision;
       if (watched.polls.size === 0) this.#watched.delete(request);
       else watched.hash = hashOf(machine, request);

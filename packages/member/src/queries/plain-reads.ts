@@ -6,13 +6,14 @@ import { plainProblem } from '../state/plain-data.ts';
 import { Views } from '../state/read-only.ts';
 import { encodeQueryAnswer, isQuery } from './query-messages.ts';
 import type { QueryAnswer } from './query-messages.ts';
-import type { Queries } from './query-types.ts';
+import type { Queries, QueryStamp } from './query-types.ts';
 
 /** What `PlainReads` uses of its state machine. */
 interface ReadParts<State> {
   readonly current: () => readonly [state: State, version: number];
   readonly text: () => Uint8Array;
   readonly timed: Timed;
+  readonly time: () => Omit<QueryStamp, 'version'>;
   readonly describe: (error: unknown) => string;
   readonly patches: Pick<Patches, 'callLimit' | 'history'>;
 }
@@ -71,7 +72,8 @@ export class PlainReads<State extends object> {
     const { meter } = views;
     try {
       const [state, version] = this.#parts.current();
-      const result = this.#parts.timed('query', type as string, () => run(views.of(state) as State, query as never, { version }));
+      const stamp = { version, ...this.#parts.time() };
+      const result = this.#parts.timed('query', type as string, () => run(views.of(state) as State, query as never, stamp));
       // The caller is told of the promise below. Unhandled, its rejection would end the member's process.
       if (result instanceof Promise) result.catch(() => undefined);
       const problem = plainProblem(result, 'answer', 'result');

@@ -2,9 +2,31 @@ import type { ReadLevel } from '@quorate/interface';
 import type { ReadOptions } from '@quorate/replica';
 import type { StopSignalOptions } from '../changes/change-stream.ts';
 
+/** The third argument of a query. */
+export type QueryStamp = {
+  /** The version that the state has. */
+  readonly version: number;
+  /**
+   * The cluster time now, as the answering member counts it. It is at least the `clusterMs` of each applied command, and goes on while the
+   * cluster is idle. A later call may get an earlier time, because members differ by their delays, and by up to 10 s after a restart.
+   */
+  readonly clusterMs: number;
+  /** The wall-clock time of the answering member. Use it for display only. */
+  readonly wallMs: number;
+};
+
+/** Lets a test call a query of a definition with only the `version`, as released programs do. */
+export type WithOptionalTime<Q> = {
+  readonly [Type in keyof Q]: Q[Type] extends (state: infer State, query: infer Query, stamp: QueryStamp) => infer Result
+    ? Q[Type] extends (state: State, query: Query, stamp: { readonly version: number }) => unknown
+      ? unknown
+      : (state: State, query: Query, stamp: { readonly version: number }) => Result
+    : unknown;
+};
+
 /** The signature is declared as a method, so that a definition is assignable to one of a wider state. */
 interface Signature<State> {
-  query(state: State, query: never, active: { readonly version: number }): unknown;
+  query(state: State, query: never, stamp: QueryStamp): unknown;
 }
 
 /** The functions that answer queries, by the queries' `type`. */
@@ -34,7 +56,10 @@ export interface QueryMethods<Q, Options, Level> {
     query: { readonly type: Type } & Fields<Q[Type]>,
     options?: Options,
   ): Promise<ResultOf<Q[Type]>>;
-  /** Iterates over the current result of a query, and then over each one that differs. It may skip results, and throws as `read` does. */
+  /**
+   * Iterates over the current result of a query, and then over each one that differs. It may skip results, and throws as `read` does.
+   * The passing of time alone need not run the query again.
+   */
   watch<Type extends keyof Q & string>(
     query: { readonly type: Type } & Fields<Q[Type]>,
     options?: WatchOptions<Level>,

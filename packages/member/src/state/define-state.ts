@@ -3,7 +3,7 @@ import type { Stamp } from '@quorate/interface';
 import { typeOf, unknownType, withCommandTypes } from './deploys/command-checks.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 import { queryProblems } from '../queries/plain-reads.ts';
-import type { Queries } from '../queries/query-types.ts';
+import type { Queries, WithOptionalTime } from '../queries/query-types.ts';
 
 /** The functions that apply commands, by the commands' `type`. The rules for `StateDefinition.apply` hold for each. */
 export type Handlers<State> = Readonly<Record<string, (state: State, command: never, stamp: Stamp, out: Output) => unknown>>;
@@ -77,7 +77,7 @@ export interface MutationsDefinition<State extends object, H extends Handlers<St
  */
 export function defineState<State extends object, H extends Handlers<State>, Q extends Queries<State> = Queries<State>>(
   definition: CommandsDefinition<State, H, Q> | MutationsDefinition<State, H, Q>,
-): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q> {
+): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q & WithOptionalTime<Q>> {
   const handlers = handlersOf<State>(definition);
   const handlerOf = (command: unknown): Handlers<State>[string] => {
     const type = typeOf(command);
@@ -91,7 +91,7 @@ export function defineState<State extends object, H extends Handlers<State>, Q e
     commands: _commands,
     mutations,
     ...others
-  } = definition as CommandsDefinition<State, H, Q> & { readonly mutations?: H };
+  } = definition as CommandsDefinition<State, H, Q & WithOptionalTime<Q>> & { readonly mutations?: H };
   return {
     ...others,
     ...(mutations !== undefined && { runsOnLeader: true }),

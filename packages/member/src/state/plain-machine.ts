@@ -55,12 +55,16 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     onBug: (command, what): void => checks.mutationThrew(command, what),
     timed: (command, run): Uint8Array => timed('mutation', checks.nameOf(command), run),
   });
-  const { rules, checks, timed, hooks }: PlainDeploys = plainDeploys(definition, () => ({ state, from: stateVersion }), patches);
+  const { rules, checks, timed, time, hooks }: PlainDeploys = plainDeploys(
+    definition,
+    () => ({ state, from: stateVersion }),
+    patches,
+  );
   const run = running(definition, { rules, checks, timed, early });
 
   const text = (): Uint8Array => encodeText(stateJson(state));
   const versioned = () => [state, stateVersion] as const;
-  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, patches });
+  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, time, patches });
 
   const upgrade = (version: number): void => {
     if (stateVersion >= version) return;

@@ -16,7 +16,7 @@ export interface PlainEvent {
 /** Returns the function that applies a command with the definition's `apply`. */
 export function running<State extends object, Command>(
   definition: Pick<StateDefinition<State, Command, unknown, never>, 'apply'>,
-  { rules, checks, timed, early }: Omit<PlainDeploys, 'hooks'> & { readonly early: EarlyChecks },
+  { rules, checks, timed, early }: Pick<PlainDeploys, 'rules' | 'checks' | 'timed'> & { readonly early: EarlyChecks },
 ): (state: State, ...given: Parameters<StateMachine['apply']>) => void {
   let sink: ApplySink | undefined;
   const output = outputTo(() => sink);

@@ -19,8 +19,8 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    */
   apply(state: State, command: Command, stamp: Stamp, out: Output<Event>): Reply;
   /**
-   * The functions that `read({ type })` and `watch({ type })` run at a member. Each gets the read-only state, the query, and the `version`
-   * that the state has, and returns a JSON value synchronously. Default: none.
+   * The functions that `read({ type })` and `watch({ type })` run at a member. Each gets the read-only state, the query, and a
+   * `QueryStamp`, and returns a JSON value synchronously. Default: none.
    */
   readonly queries?: Q;
   /**

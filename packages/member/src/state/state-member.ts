@@ -25,7 +25,7 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
   extends Pick<Member, 'status' | 'transfer' | 'transferLeadership' | 'close'>, MemberCalls, OperatorCalls, Closable {
   /**
    * Replicates a command and resolves with what `apply` returned. Rejects with a `ConsensusError`: `outcome` says whether the command may
-   * have taken effect. An error in `apply` gives `E_STATE_MACHINE`. With the option `id`, the command is safe to repeat.
+   * have taken effect. An exception gives `E_STATE_MACHINE` with a `cause`. With the option `id`, the command is safe to repeat.
    */
   execute: Execute<Command, Reply, ExecuteOptions>;
   /** Runs `task` once in each tenure of this member as the leader, as {@link Member.whileLeader} describes. */

@@ -70,6 +70,8 @@ export interface FrozenHash {
 /** What an {@link Application} may ask of its replica. */
 export interface ApplicationContext {
   now(): number;
+  /** Returns the cluster time as this member counts it, also between entries, and this member's wall-clock time. */
+  readonly time: () => { readonly clusterMs: number; readonly wallMs: number };
   warn(text: string): void;
   readonly recordCall: RecordCall;
   /** Returns the error with which `apply` stops this member, because its code cannot follow the log. */

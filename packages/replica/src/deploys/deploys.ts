@@ -5,6 +5,7 @@ import type { Features } from '../features/features.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { commandIdDiskMark } from '../older-releases/implied-features.ts';
+import type { ClusterClock } from '../time/cluster-clock.ts';
 import { applicationOf } from './application.ts';
 import { DeploySnapshots, type DeploySnapshotParts } from './deploy-snapshots.ts';
 import { type TrialParts, UpgradeTrials } from './upgrade-trials.ts';
@@ -12,7 +13,8 @@ import { type TrialParts, UpgradeTrials } from './upgrade-trials.ts';
 type DeployParts<M> = DeploySnapshotParts<M> &
   TrialParts<M> & {
     readonly member: Member<M>;
-    readonly apply: Uses<Apply<M>, 'commandIds'>;
+    readonly apply: Uses<Apply<M>, 'commandIds' | 'clusterMs'>;
+    readonly clock: ClusterClock;
     readonly features: Uses<Features<M>, 'memberLacking' | 'entryObstacle'>;
   };
 
@@ -23,11 +25,12 @@ export interface Deploys<M> {
 
 /** Connects an application to its member, and creates the components that protect its deploys. Other state machines get none. */
 export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
-  const { member, apply, features } = parts;
+  const { member, apply, features, clock } = parts;
   const application = applicationOf(member.options.stateMachine);
   const warn = (text: string): void => member.log('warn', text);
   application?.attach({
     now: () => member.now(),
+    time: () => ({ clusterMs: apply.clusterMs + clock.quietMs(member.now()), wallMs: member.options.host.wallMs() }),
     warn,
     recordCall: member.userTime.calls.recorder(application.name, application.callTypes, member.options.limits.sliceMs, warn),
     versionError: (text) => new MemberStop(failure('E_VERSION', text, 70)),

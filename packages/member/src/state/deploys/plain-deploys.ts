@@ -17,6 +17,7 @@ export function timedOf(machine: object): Timed {
 
 export interface PlainDeploys {
   readonly timed: Timed;
+  readonly time: ApplicationContext['time'];
   readonly rules: StateRules;
   readonly checks: CommandChecks;
   /** The properties by which the replica finds the {@link Application} of the state machine. */
@@ -56,5 +57,6 @@ export function plainDeploys<State extends object>(
       context?.recordCall(kind, type, startMs);
     }
   };
-  return { rules, checks, timed, hooks: { [applicationKey]: application, [timedKey]: timed } };
+  const time: PlainDeploys['time'] = () => context?.time() ?? { clusterMs: 0, wallMs: 0 };
+  return { rules, checks, timed, time, hooks: { [applicationKey]: application, [timedKey]: timed } };
 }
