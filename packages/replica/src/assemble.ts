@@ -204,7 +204,7 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const joiningAdvice = (): string => later().membership.joiningAdvice();
   const awaitsVersion = (now: number): boolean => later().versions.holdsReads(now);
   const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice, awaitsVersion });
-  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads, proposals });
+  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads, proposals, clock });
   const commands = { clock, forwarding, proposals, ...deploys };
   return { member, features, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
 }

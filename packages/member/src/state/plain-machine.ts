@@ -40,10 +40,11 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   const current: CurrentState<State> = new CurrentState(definition, { rules: () => rules, onChange: () => reads.changed() });
   const { shape } = current;
   const early = new EarlyChecks();
-  const patches = new PatchedState(definition, current, (command, run): Uint8Array =>
-    timed('mutation', checks.nameOf(command), run),
-  );
-  const { rules, checks, timed, hooks }: PlainDeploys = plainDeploys(definition, current, patches);
+  const patches = new PatchedState(definition, current, {
+    onBug: (command, what): void => checks.mutationThrew(command, what),
+    timed: (command, run): Uint8Array => timed('mutation', checks.nameOf(command), run),
+  });
+  const { rules, checks, timed, time, hooks }: PlainDeploys = plainDeploys(definition, current, patches);
   const run = running(definition, { rules, checks, timed, early });
 
   const view = (): State => {
@@ -52,7 +53,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   };
   const text = (): Uint8Array => encodeText(stateJson(view()));
   const versioned = () => [view(), current.shapeVersion] as const;
-  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, patches });
+  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, time, patches });
 
   const upgrade = (version: number): void => {
     if (current.version >= version) return;

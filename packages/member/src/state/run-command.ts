@@ -1,5 +1,6 @@
 import { argumentError, decodeText } from '@quorate/interface';
 import type { ApplySink, StateMachine } from '@quorate/interface';
+import { fieldsOf } from '@quorate/interface/internal';
 import { type Answer, answerOf, encodeAnswer } from './answers.ts';
 import type { PlainDeploys } from './deploys/plain-deploys.ts';
 import type { EarlyChecks } from './early-checks.ts';
@@ -15,7 +16,7 @@ export interface PlainEvent {
 /** Returns the function that applies a command with the definition's `apply`. */
 export function running<State extends object, Command>(
   definition: Pick<StateDefinition<State, Command, unknown, never>, 'apply'>,
-  { rules, checks, timed, early }: Omit<PlainDeploys, 'hooks'> & { readonly early: EarlyChecks },
+  { rules, checks, timed, early }: Pick<PlainDeploys, 'rules' | 'checks' | 'timed'> & { readonly early: EarlyChecks },
 ): (state: State, ...given: Parameters<StateMachine['apply']>) => void {
   let sink: ApplySink | undefined;
   const output = outputTo(() => sink);
@@ -34,7 +35,7 @@ export function running<State extends object, Command>(
       answer = out.awaited ? answerOf(reply, checked) : {};
     } catch (error) {
       if (isStackOverflow(error)) throw error;
-      answer = { error: checks.threw(textOf(error), stamp) };
+      answer = { error: checks.threw(textOf(error), stamp), ...(out.awaited && { thrown: fieldsOf(error) }) };
     }
     sink = undefined;
     rules.afterCommand(state, stamp);

@@ -16,6 +16,8 @@ export interface Application {
   needsLog(): boolean;
   /** Upgrades a copy of the current state in steps. */
   tryUpgrade(version: number): Iterator<undefined, TrialResult>;
+  /** Returns the form of a reply that a client's session stores. */
+  readonly storedReply: (reply: Uint8Array) => Uint8Array;
   readonly patches: Patches;
   readonly shape: Shape;
   /** Called once, before the replica starts. */
@@ -100,6 +102,8 @@ export interface FrozenHash {
 /** What an {@link Application} may ask of its replica. */
 export interface ApplicationContext {
   now(): number;
+  /** Returns the cluster time as this member counts it, also between entries, and this member's wall-clock time. */
+  readonly time: () => { readonly clusterMs: number; readonly wallMs: number };
   warn(text: string): void;
   readonly recordCall: RecordCall;
   /** Returns the error with which `apply` stops this member, because its code cannot follow the log. */

@@ -1,4 +1,5 @@
 import { type Application, type ApplicationContext, applicationKey, type CallKind } from '@quorate/replica/internal';
+import { storedReply } from '../answers.ts';
 import type { CurrentState } from '../current-state.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { CommandChecks } from './command-checks.ts';
@@ -17,6 +18,7 @@ export function timedOf(machine: object): Timed {
 
 export interface PlainDeploys {
   readonly timed: Timed;
+  readonly time: ApplicationContext['time'];
   readonly rules: StateRules;
   readonly checks: CommandChecks;
   /** The properties by which the replica finds the {@link Application} of the state machine. */
@@ -39,6 +41,7 @@ export function plainDeploys<State extends object>(
     name: definition.name,
     patches,
     shape: current.shape,
+    storedReply,
     commandTypes: checks.types && [...checks.types],
     callTypes: [...(checks.types ?? []), ...Object.keys(definition.queries ?? {})],
     needsLog: () => rules.isInDoubt,
@@ -56,5 +59,6 @@ export function plainDeploys<State extends object>(
       context?.recordCall(kind, type, startMs);
     }
   };
-  return { rules, checks, timed, hooks: { [applicationKey]: application, [timedKey]: timed } };
+  const time: PlainDeploys['time'] = () => context?.time() ?? { clusterMs: 0, wallMs: 0 };
+  return { rules, checks, timed, time, hooks: { [applicationKey]: application, [timedKey]: timed } };
 }

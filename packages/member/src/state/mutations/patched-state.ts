@@ -14,12 +14,16 @@ import { Chain } from './chain.ts';
 import { decodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
 import { applyWrites, withCopies, type Write } from './patches/writes.ts';
-import type { Mutations } from './run-mutation.ts';
+import type { Mutations, OnBug } from './run-mutation.ts';
 import { slicedRestore } from './snapshots/sliced-restore.ts';
 import { SlicedSnapshots } from './snapshots/sliced-snapshots.ts';
 
-/** Measures the making of a command's patch. */
-type TimedPatch = (command: unknown, run: () => Uint8Array) => Uint8Array;
+interface Observers {
+  /** Measures the making of a command's patch. */
+  timed(command: unknown, run: () => Uint8Array): Uint8Array;
+  readonly onBug: OnBug;
+}
+
 type StateOwner = Readonly<Pick<CurrentState<object>, 'state' | 'shape' | 'install' | 'leaveBlank'>>;
 
 /**
@@ -38,7 +42,7 @@ export class PatchedState implements Patches {
   readonly areMade: boolean;
   readonly #definition: Mutations;
   readonly #owner: StateOwner;
-  readonly #timed: TimedPatch;
+  readonly #observers: Observers;
   readonly #snapshots = new SlicedSnapshots();
   readonly #size = { bytes: 0 };
   readonly #store = sizedStore(this.#snapshots.store, this.#size);
@@ -49,11 +53,11 @@ export class PatchedState implements Patches {
   /** The patch that `follows` has accepted. */
   #next: ReturnType<typeof decodePatch> | undefined;
 
-  constructor(definition: Mutations, owner: StateOwner, timed: TimedPatch) {
+  constructor(definition: Mutations, owner: StateOwner, observers: Observers) {
     this.areMade = definition.runsOnLeader === true;
     this.#definition = definition;
     this.#owner = owner;
-    this.#timed = timed;
+    this.#observers = observers;
   }
 
   get isOpen(): boolean {
@@ -78,6 +82,7 @@ export class PatchedState implements Patches {
       name,
       maxBytes,
       callLimit: this.callLimit,
+      onBug: this.#observers.onBug,
       preludeFor: (state) => preludeFor(state, this.#owner.shape),
     });
   }
@@ -97,7 +102,7 @@ export class PatchedState implements Patches {
     if (this.#refusal !== undefined || isPreludeCommand(given)) return chain.skip(this.#refusal, base);
     const parsed: unknown = JSON.parse(decodeText(given) ?? '');
     const command = this.#definition.prepare === undefined ? parsed : this.#definition.prepare(parsed);
-    return this.#timed(command, () => chain.prepare(command, stamp, base));
+    return this.#observers.timed(command, () => chain.prepare(command, stamp, base));
   }
 
   grows(): boolean | undefined {
