@@ -1,4 +1,4 @@
-import { argumentError, checkBytes, checkCallOptions, decodeText, describeValue } from '@quorate/interface';
+import { argumentError, checkBytes, checkCallOptions, describeValue } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
 import { checkCommandId, scaledWaitMs } from '@quorate/interface/internal';
 import type {
@@ -153,6 +153,8 @@ function plainReads(
   { tasks, ...target }: Omit<GroupTarget, 'isPlain'> & { readonly context: NodeContext; readonly tasks: GroupTasks },
   read: Read,
 ): Pick<StateGroup<object, unknown, unknown>, 'read'> & { watch(query: unknown, options?: WatchOptions<Consistency>): unknown } {
+  const stateIn = (answer: Uint8Array): object =>
+    (target.context.options.machines.get(target.machine)?.({ name: target.name }) as PlainMachine<object>).stateIn(answer);
   return {
     async read(look, options) {
       if (typeof look !== 'function') return decodeResult(await read(encodeQuery(look, 'look'), options)) as never;
@@ -164,8 +166,7 @@ function plainReads(
       const text = await read(wholeState, options, (local) => void (found.local = local as PlainMachine<object>));
       // Commands that are applied before `look` runs only make the local state newer.
       const { local } = found;
-      const run = (): never =>
-        copyOfAnswer(look(readOnly(local?.state() ?? (JSON.parse(decodeText(text) ?? '') as object), local))) as never;
+      const run = (): never => copyOfAnswer(look(readOnly(local?.state() ?? stateIn(text), local))) as never;
       return tasks.reads.read(local === undefined ? run : () => timedOf(local)('selector', '', run), deadlineMs, options?.signal);
     },
     watch: (query, options) =>

@@ -50,7 +50,7 @@ export function machineFor(options: Options, description: ReplicaDescription): S
   const what = `the group ${description.name} holds the state machine ${written}, but machines.${description.machine} is ${machine.name}`;
   return failure(
     'E_SERVICE',
-    `${what}. Undo the change of its name or initial state, and raise its version instead. The data was not changed.`,
+    `${what}. Undo the change of its name or initial state, and raise its version instead. Only a state with mutations may edit its initial. The data was not changed.`,
     78,
   );
 }

@@ -28,6 +28,8 @@ export interface PlainMachine<State> extends StateMachine {
    * Returns false if the data belongs to another state. Call it before the state machine is used.
    */
   readonly adoptName: (stored: string) => boolean;
+  /** Returns the state in another replica's answer to {@link wholeState}, as this program sees it. */
+  readonly stateIn: (answer: Uint8Array) => State;
 }
 
 /** The read request that fetches the whole state. */
@@ -51,7 +53,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     if (patches.failure !== undefined) throw new ConsensusError('E_NOT_READY', patches.failure, 'not-applied');
     return shape.view(current.state);
   };
-  const text = (): Uint8Array => encodeText(stateJson(view()));
+  const text = (): Uint8Array => encodeText(shape.noteForRead(current.shapeVersion) + stateJson(view()));
   const versioned = () => [view(), current.shapeVersion] as const;
   const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, time, patches });
 
@@ -68,6 +70,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
       return shape.name;
     },
     adoptName: (stored) => current.adoptName(stored),
+    stateIn: (answer) => shape.viewOfText(decodeText(answer) ?? '') as State,
     versionActivated: upgrade,
     compareStates: definition.compareStates ?? true,
     usesTime: definition.usesTime,

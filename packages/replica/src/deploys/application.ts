@@ -101,6 +101,7 @@ export interface FrozenHash {
 
 /** What an {@link Application} may ask of its replica. */
 export interface ApplicationContext {
+  readonly isInGroup: boolean;
   now(): number;
   /** Returns the cluster time as this member counts it, also between entries, and this member's wall-clock time. */
   readonly time: () => { readonly clusterMs: number; readonly wallMs: number };

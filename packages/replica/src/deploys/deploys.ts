@@ -35,6 +35,7 @@ export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
   const application = applicationOf(member.options.stateMachine);
   const warn = (text: string): void => member.log('warn', text);
   application?.attach({
+    isInGroup: member.share !== undefined,
     now: () => member.now(),
     time: () => ({ clusterMs: apply.clusterMs + clock.quietMs(member.now()), wallMs: member.options.host.wallMs() }),
     warn,

@@ -2,11 +2,12 @@ import { at, isBytes, resolveOptions } from '@quorate/interface';
 import type { OptionTable } from '@quorate/interface';
 import type { ClusterControls } from '../cluster/cluster-controls.ts';
 import { usage } from '../cluster/options.ts';
-import { firstDifference, valueText } from '../fuzz/failure/value-text.ts';
+import { valueText } from '../fuzz/failure/value-text.ts';
 import type { Random } from '../fuzz/random.ts';
 import type { NodeMachine, NodeSetup } from '../nodes/node-machine.ts';
 import { advice, DeployClients, failed } from './deploy-clients.ts';
 import type { DeployLoad } from './deploy-options.ts';
+import { stateDifference } from './state-difference.ts';
 
 /** What a deploy uses of a node. This package does not depend on `@quorate/groups`. */
 interface DeployedNode {
@@ -59,10 +60,10 @@ export async function deployNodes(controls: ClusterControls<NodeMachine>, given:
     await compare(controls, options, 'before the deploy');
     // A crash makes the new code replay the log. No command runs meanwhile, because it could overwrite a difference.
     await at(all, 0).restart(options.open);
-    await compare(controls, options, `after ${at(all, 0).name} has crashed and replayed its log through the new code`);
+    await compare(controls, options, `after ${at(all, 0).name} has crashed and replayed its log through the new code`, true);
     for (const machine of all.slice(1)) {
       await clients.load();
-      await compare(controls, options, 'while old and new code run side by side');
+      await compare(controls, options, 'while old and new code run side by side', true);
       const closed = nodeOf(machine).close();
       await clients.load(closed.then(() => machine.restart(options.open)));
     }
@@ -86,7 +87,12 @@ function haveUpgraded(all: readonly NodeMachine[]): boolean {
 }
 
 /** Throws unless all nodes give the same answer. Leader tasks may go on writing, so a round counts only if its first answer still holds. */
-async function compare(controls: ClusterControls<NodeMachine>, { group, query }: Options, when: string): Promise<void> {
+async function compare(
+  controls: ClusterControls<NodeMachine>,
+  { group, query }: Options,
+  when: string,
+  isMixed = false,
+): Promise<void> {
   const { all } = controls;
   const first = at(all, 0);
   const read = async (machine: NodeMachine): Promise<string> => {
@@ -98,14 +104,10 @@ async function compare(controls: ClusterControls<NodeMachine>, { group, query }:
     const answers: string[] = [];
     for (const machine of [...all, first]) answers.push(await read(machine));
     if (answers.at(-1) !== answers[0]) continue;
-    const other = answers.findIndex((json) => json !== answers[0]);
+    const differences = answers.map((json) => stateDifference(at(answers, 0), json, query ? 'the answer' : 'state', isMixed));
+    const other = differences.findIndex((difference) => difference !== undefined);
     if (other < 0) return checkReplicas(nodeOf(first), when);
-    const difference = firstDifference(
-      JSON.parse(at(answers, 0)),
-      JSON.parse(at(answers, other)),
-      query ? 'the answer' : 'state',
-    );
-    throw failed(`${first.name} and ${at(all, other).name} differ ${when}: ${difference}. ${advice}`);
+    throw failed(`${first.name} and ${at(all, other).name} differ ${when}: ${differences[other]}. ${advice}`);
   }
   throw usage(`the group never stood still ${when}. Let the test's own commands pause now and then.`);
 }

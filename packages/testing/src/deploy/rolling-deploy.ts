@@ -3,12 +3,13 @@ import type { Member } from '@quorate/member';
 import type { ClusterControls } from '../cluster/cluster-controls.ts';
 import type { MemberMachine } from '../cluster/member-machine.ts';
 import { usage } from '../cluster/options.ts';
-import { firstDifference, valueText } from '../fuzz/failure/value-text.ts';
+import { valueText } from '../fuzz/failure/value-text.ts';
 import type { Random } from '../fuzz/random.ts';
 import { advice, DeployClients, failed, pauseMs } from './deploy-clients.ts';
 import { resolveDeployOptions } from './deploy-options.ts';
 import type { DeployOptions } from './deploy-options.ts';
 import { CodeComparison } from './code-comparison.ts';
+import { stateDifference } from './state-difference.ts';
 
 const maxReadRounds = 500;
 const moveAdvice = 'Mutations run as commands while a member has "commands", so this deploy must change nothing else.';
@@ -31,6 +32,15 @@ export class RollingDeploy {
         .execute(command as Uint8Array),
     );
     if (controls.all.length < 2) throw usage('deploy compares members, and this cluster has only one. Raise the option "size".');
+  }
+
+  /** True while members with mutations have different initial states. */
+  get #mayBeEdited(): boolean {
+    const states = this.#controls.all.map(({ state }) => state);
+    return (
+      states.every((state) => state?.runsOnLeader === true) &&
+      new Set(states.map((state) => JSON.stringify(state?.initial))).size > 1
+    );
   }
 
   async run(): Promise<void> {
@@ -111,9 +121,8 @@ export class RollingDeploy {
         const answers = (seen.get(index) ?? new Map<string, string>()).set(machine.name, json);
         seen.set(index, answers);
         for (const [name, other] of answers) {
-          if (other === json) continue;
-          const difference = firstDifference(JSON.parse(other), JSON.parse(json), this.#options.query ? 'the answer' : 'state');
-          throw failed(`${name} and ${machine.name} differ ${when}: ${difference}. ${remedy}`);
+          const difference = stateDifference(other, json, this.#options.query ? 'the answer' : 'state', this.#mayBeEdited);
+          if (difference !== undefined) throw failed(`${name} and ${machine.name} differ ${when}: ${difference}. ${remedy}`);
         }
         if (answers.size === all.length) return json;
       }

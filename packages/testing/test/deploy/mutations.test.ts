@@ -27,3 +27,11 @@ test('the move from commands to mutations can be rolled back, and must change no
   const changed = defineState({ ...base, mutations: charging(2) });
   await expect(cluster.deploy({ ...load, state: changed })).rejects.toThrow('must change nothing else');
 });
+
+test('a deploy may add a field to initial', async () => {
+  const mutations = { add: (state: { total: number; step?: number }) => (state.total += state.step ?? 1) };
+  await using cluster = await testCluster({ state: defineState({ name: 'steps', initial: { total: 0 }, mutations }) });
+  const state = defineState({ name: 'steps', initial: { total: 0, step: 1000 }, mutations });
+  await cluster.deploy({ state, command: () => ({ type: 'add' }) as const, commandsPerStep: 8 });
+  expect(await cluster.members.n1.read(({ total }) => total)).toBeGreaterThan(8000);
+});

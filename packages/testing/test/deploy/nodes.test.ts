@@ -72,3 +72,31 @@ test('a deploy needs its options, and all nodes up', async () => {
   cluster.crash('n2');
   await expect(cluster.roll(withMutations)).rejects.toThrow("cluster.restart('n2')");
 });
+
+const limited = defineState({ ...base, initial: { total: 9, limits: { daily: 5 } }, mutations: adding(1) });
+
+test('a new field reaches busy and idle groups, and stays after a rollback', async () => {
+  await using cluster = await started(withMutations);
+  await cluster.roll(limited as never);
+  await cluster.roll(withMutations);
+  expect(await cluster.nodes.n2.group('idle', kind).read((state) => state)).toEqual({ total: 1, limits: { daily: 5 } });
+});
+
+test('a node without a replica sees its new field in a group that older programs run', async () => {
+  const programs: Record<string, typeof withCommands> = {};
+  await using cluster = await testNodes({ size: 4, open: (parts) => opening(programs[parts.name] ?? withMutations)(parts) });
+  await (await cluster.nodes.n1.createGroup('g', kind)).execute({ type: 'add', amount: 1 });
+  const [{ replicas }] = (await cluster.nodes.n1.listGroups()) as [{ replicas: { node?: string }[] }] & never[];
+  const name = (['n1', 'n2', 'n3', 'n4'] as const).find((one) => !replicas.some(({ node }) => node === one))!;
+  programs[name] = limited as never;
+  await cluster.restart(name);
+  await cluster.nodes[name].ready();
+  expect(await cluster.nodes[name].group('g', kind).read((state) => state)).toEqual({ total: 1, limits: { daily: 5 } });
+});
+
+test('the first read of a new group sees the newest shape', async () => {
+  const state = defineState({ ...base, mutations: adding(1), version: 2, upgrade: (old) => void (old.total = 100) });
+  await using cluster = await testNodes({ open: opening(state) });
+  for (const [name, node] of Object.entries(cluster.nodes))
+    expect(await (await node.createGroup(name, kind)).read(({ total }) => total)).toBe(100);
+});

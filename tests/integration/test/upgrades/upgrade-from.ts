@@ -14,6 +14,7 @@ import { table } from '../contract/subjects/table.ts';
 import { moveToRocksdb } from '../engine/move-to-rocksdb.ts';
 import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 import { protocols } from '../fixtures/operated-cluster.ts';
+import { editAfterUpgrade } from './edited-initial.ts';
 import { upgradeToCommandIds } from './embedded-members.ts';
 import { replayByItsRules } from './plain-rules.ts';
 import { repairUnderOlderLeader } from './repair-under-older-leader.ts';
@@ -29,6 +30,7 @@ const cells = subjects.flatMap((subject) => protocolsOf(subject).map((protocol) 
 const withoutRocksdb = new Set(['4ab447f']);
 const lastWithoutCommandIds = 'c9a6ab8';
 const firstWithRepairs = 'c9a6ab8';
+const firstWithMutations = '247955c';
 
 /** Returns the release from which CI upgrades a cell. Each subject meets Preview 5 on one protocol, and the newest release on the others. */
 function releaseInCi({ subject, protocol }: Cell): string {
@@ -68,6 +70,8 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
     test.runIf(isInTier(lastWithoutFeatures))('a plain state replays by the rules of that release, or offers them', () =>
       replayByItsRules(built.root),
     );
+
+    test.runIf(release === firstWithMutations)('the initial of its data may be edited', () => editAfterUpgrade(built.root));
 
     test.runIf(release === lastWithoutCommandIds)(
       'embedded members fence their tasks at once, and take command ids after the upgrade',

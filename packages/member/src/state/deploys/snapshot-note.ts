@@ -22,13 +22,15 @@ export interface Note {
   readonly fields?: Fields | undefined;
   /** True if no command has run, so that each program takes its own `initial` instead. */
   readonly isBlank?: boolean | undefined;
+  /** The version of the state. Only the answer to a read has it. */
+  readonly version?: number | undefined;
 }
 
 /** The whitespace of JSON. Each byte stands for two bits. */
 const digits = [0x20, 0x09, 0x0a, 0x0d];
 
-export function writeNote({ due, holes, rules, traits, head, fields, isBlank }: Note): string {
-  const shape = (fields ?? isBlank) === undefined ? [] : [[{ fields, isBlank }]];
+export function writeNote({ due, holes, rules, traits, head, fields, isBlank, version }: Note): string {
+  const shape = (fields ?? isBlank) === undefined ? [] : [[{ fields, isBlank, version }]];
   if (due + holes.length + rules + traits.length + shape.length === 0) return '';
   const optional = head === undefined && shape.length === 0 ? [] : [head === undefined ? [] : [head], ...shape];
   // Preview 5 reads the first two items and Preview 6 five, provided that the last item is a list.

@@ -1,5 +1,5 @@
 import type { ApplicationContext, Shape } from '@quorate/replica/internal';
-import type { Note } from '../deploys/snapshot-note.ts';
+import { type Note, readNote, writeNote } from '../deploys/snapshot-note.ts';
 import { initialIn, initialNamed, machineNameOf } from '../initial-state.ts';
 import { pathText } from '../mutations/patches/writes.ts';
 import type { StateDefinition } from '../state-definition.ts';
@@ -146,6 +146,22 @@ export class StateShape implements Shape {
   /** Returns the state as this program sees it: with the defaults of the new fields, even before a patch has stored them. */
   view<State extends object>(state: State): State {
     return this.#new.length === 0 ? state : ((this.#view ??= withDefaults(state, this.#defaultsFor(state))) as State);
+  }
+
+  /** Returns what precedes the answer to a read of the whole state. The reader may be a node that has no replica, and another `initial`. */
+  noteForRead(version: number): string {
+    if (this.context?.isInGroup !== true || this.#definition.runsOnLeader !== true) return '';
+    return writeNote({ ...readNote(''), fields: this.#known ?? fieldsOf(this.blankState()), version });
+  }
+
+  /** Parses another node's answer to a read of the whole state, and adds the defaults of this program's new fields. */
+  viewOfText(text: string): object {
+    const [state, { fields, version = 0 }] = [JSON.parse(text) as object, readNote(text)];
+    if (fields === undefined || version < this.initialVersion || this.#definition.runsOnLeader !== true) return state;
+    return withDefaults(
+      state,
+      [...unknownFields(this.blankState(), fields)].flatMap((field) => [...missingParts(state, field)]),
+    );
   }
 
   warning(): string | undefined {
