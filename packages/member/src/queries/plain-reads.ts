@@ -10,10 +10,9 @@ import type { Queries, QueryStamp } from './query-types.ts';
 
 /** What `PlainReads` uses of its state machine. */
 interface ReadParts<State> {
-  readonly current: () => readonly [state: State, version: number];
+  readonly current: () => readonly [state: State, stamp: QueryStamp];
   readonly text: () => Uint8Array;
   readonly timed: Timed;
-  readonly time: () => Omit<QueryStamp, 'version'>;
   readonly describe: (error: unknown) => string;
   readonly patches: Pick<Patches, 'callLimit' | 'history'>;
 }
@@ -71,8 +70,7 @@ export class PlainReads<State extends object> {
     const views = new Views(this.#parts.patches);
     const { meter } = views;
     try {
-      const [state, version] = this.#parts.current();
-      const stamp = { version, ...this.#parts.time() };
+      const [state, stamp] = this.#parts.current();
       const result = this.#parts.timed('query', type as string, () => run(views.of(state) as State, query as never, stamp));
       // The caller is told of the promise below. Unhandled, its rejection would end the member's process.
       if (result instanceof Promise) result.catch(() => undefined);

@@ -48,23 +48,19 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     [state, stateVersion] = [restored as State, version];
     rules.restored(state, json);
   };
-  const patches = new PatchedState(definition, {
+  const patches: PatchedState = new PatchedState(definition, {
     state: () => state,
     install,
     threw: (what, stamp): string => checks.threw(what, stamp),
     onBug: (command, what): void => checks.mutationThrew(command, what),
     timed: (command, run): Uint8Array => timed('mutation', checks.nameOf(command), run),
   });
-  const { rules, checks, timed, time, hooks }: PlainDeploys = plainDeploys(
-    definition,
-    () => ({ state, from: stateVersion }),
-    patches,
-  );
+  const { rules, checks, timed, time, hooks } = plainDeploys(definition, () => ({ state, from: stateVersion }), patches);
   const run = running(definition, { rules, checks, timed, early });
 
   const text = (): Uint8Array => encodeText(stateJson(state));
-  const versioned = () => [state, stateVersion] as const;
-  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, time, patches });
+  const current = () => [state, { version: stateVersion, ...time() }] as const;
+  const reads = new PlainReads<State>(definition.queries, { current, text, describe: textOf, timed, patches });
 
   const upgrade = (version: number): void => {
     if (stateVersion >= version) return;

@@ -78,14 +78,14 @@ export interface TestNodes<Node, Name extends string = string>
    * });
    * ```
    */
-  deploy<NewNode, Command, Reply>(
+  deploy<NewNode, Group extends { execute(command: never): Promise<unknown> }>(
     options: {
       readonly open: (parts: TestNodeParts) => Promise<NewNode>;
       /** Returns the handle of the group that gets the commands. It is called with nodes of the old code too. */
-      readonly group: (node: NewNode) => { execute(command: Command): Promise<Reply> };
+      readonly group: (node: NewNode) => Group;
       /** For a group with a state machine: a read request whose answer covers the state. Default: the whole plain state is compared. */
       readonly query?: Uint8Array;
-    } & NoInfer<DeployLoad<Command, Reply>>,
+    } & NoInfer<DeployLoad<Parameters<Group['execute']>[0], Awaited<ReturnType<Group['execute']>>>>,
   ): Promise<void>;
   /**
    * Splits the network, in place of an earlier partition. Each argument is a node or a list of nodes that reach only each other, and the

@@ -62,7 +62,8 @@ test('nodes show which nodes keep their idle groups from moving to mutations', a
     await cluster.restart(name);
     await cluster.advance(20_000);
     const pending = waitsFor.length === 0 ? undefined : [{ feature: 'mutations', waitsFor, groups: ['busy', 'idle'] }];
-    for (const node of [cluster.nodes.n1, cluster.nodes[name]]) expect(node.status().pendingFeatures).toEqual(pending);
+    for (const node of Object.values(cluster.nodes))
+      if (node.name <= name) expect(node.status().pendingFeatures).toEqual(pending);
   }
 });
 

@@ -49,7 +49,9 @@ describe.each(['mutations', 'commands'] as const)('the exception of a state with
 
   test('at each member, and at a client', async () => {
     await using cluster = await testCluster({ state, onEvent });
-    for (const caller of [...Object.values(cluster.members), cluster.connect()]) {
+    const client = cluster.connect();
+    const callers: Pick<typeof client, 'execute' | 'read' | 'watch'>[] = [...Object.values(cluster.members), client];
+    for (const caller of callers) {
       await expectCause(caller.execute({ type: 'run' }), outcome);
       await expectCause(caller.execute({ type: 'run' }, { id: 'repeated' }), outcome);
       await expectCause(caller.execute({ type: 'prepared' }));

@@ -23,7 +23,9 @@ test('a query gets the time of an idle cluster at each member, also after a rest
   const leader = await cluster.leader();
   await cluster.restart(leader.name === 'n1' ? 'n2' : 'n1');
   await cluster.advance(11_000);
-  for (const reader of [...Object.values(cluster.members), cluster.connect()]) {
+  const client = cluster.connect();
+  const readers: Pick<typeof client, 'read'>[] = [...Object.values(cluster.members), client];
+  for (const reader of readers) {
     expect(await reader.read({ type: 'leftMs' })).toBeCloseTo(startMs + 60_000 - cluster.now(), -3);
     expect(await reader.read({ type: 'wallMs' })).toBeGreaterThan(0);
   }

@@ -16,8 +16,8 @@ export function timedOf(machine: object): Timed {
 }
 
 export interface PlainDeploys {
-  readonly timed: Timed;
   readonly time: ApplicationContext['time'];
+  readonly timed: Timed;
   readonly rules: StateRules;
   readonly checks: CommandChecks;
   /** The properties by which the replica finds the {@link Application} of the state machine. */
