@@ -8,7 +8,7 @@ import { freePorts } from '../fixtures/member.ts';
 const room = defineState({
   name: 'room',
   initial: { guests: [] as string[] },
-  commands: { join: (state, { guest }: { guest: string }) => state.guests.push(guest) },
+  mutations: { join: (state, { guest }: { guest: string }) => state.guests.push(guest) },
 });
 
 async function program(name: string, region: string, members: Record<string, string>, directory: string) {

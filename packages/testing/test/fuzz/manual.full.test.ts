@@ -8,7 +8,7 @@ import { failureOf } from './fixtures/failure.ts';
 const stock = defineState({
   name: 'stock',
   initial: { items: 10 },
-  commands: {
+  mutations: {
     add: (state, { count }: { count: number }) => (state.items += count),
     sell(state, { count }: { count: number }) {
       if (state.items === 0) return false; // A bug: it should be `state.items < count`.
