@@ -54,8 +54,8 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     return shape.view(current.state);
   };
   const text = (): Uint8Array => encodeText(shape.noteForRead(current.shapeVersion) + stateJson(view()));
-  const versioned = () => [view(), current.shapeVersion] as const;
-  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, time, patches });
+  const versioned = () => [view(), { version: current.shapeVersion, ...time() }] as const;
+  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, patches });
 
   const upgrade = (version: number): void => {
     if (current.version >= version) return;

@@ -36,8 +36,6 @@ export interface Shape {
   /** True until the first command. Each member then has its own program's `initial`. */
   readonly isBlank: boolean;
   readonly initialVersion: number;
-  /** True if the state machine's name holds the whole initial state of the data. */
-  readonly isInName: boolean;
   /** True if no entry in this member's log builds on the initial state of the data. */
   isSelfContained: boolean;
   readonly needsSnapshot: boolean;

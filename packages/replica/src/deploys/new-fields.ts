@@ -50,10 +50,8 @@ export class NewFields<M> {
   }
 
   private get needsSnapshot(): boolean {
-    const { shape } = this.application;
-    // The replicas of a group all have its name, so a short initial state is never lost, and idle groups need no snapshots.
-    const isNeeded = shape.needsSnapshot && !(this.parts.member.share !== undefined && shape.isInName);
-    return isNeeded && this.snapshot === 'not-asked' && this.parts.member.state === 'running' && !this.application.needsLog();
+    const isPossible = this.snapshot === 'not-asked' && this.parts.member.state === 'running';
+    return this.application.shape.needsSnapshot && isPossible && !this.application.needsLog();
   }
 
   /** Called once per turn, before versions and commands are proposed. */

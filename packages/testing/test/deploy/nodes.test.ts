@@ -62,7 +62,8 @@ test('nodes show which nodes keep their idle groups from moving to mutations', a
     await cluster.restart(name);
     await cluster.advance(20_000);
     const pending = waitsFor.length === 0 ? undefined : [{ feature: 'mutations', waitsFor, groups: ['busy', 'idle'] }];
-    for (const node of [cluster.nodes.n1, cluster.nodes[name]]) expect(node.status().pendingFeatures).toEqual(pending);
+    for (const node of Object.values(cluster.nodes))
+      if (node.name <= name) expect(node.status().pendingFeatures).toEqual(pending);
   }
 });
 
@@ -77,7 +78,7 @@ const limited = defineState({ ...base, initial: { total: 9, limits: { daily: 5 }
 
 test('a new field reaches busy and idle groups, and stays after a rollback', async () => {
   await using cluster = await started(withMutations);
-  await cluster.roll(limited as never);
+  await cluster.roll(limited);
   await cluster.roll(withMutations);
   expect(await cluster.nodes.n2.group('idle', kind).read((state) => state)).toEqual({ total: 1, limits: { daily: 5 } });
 });
@@ -88,7 +89,7 @@ test('a node without a replica sees its new field in a group that older programs
   await (await cluster.nodes.n1.createGroup('g', kind)).execute({ type: 'add', amount: 1 });
   const [{ replicas }] = (await cluster.nodes.n1.listGroups()) as [{ replicas: { node?: string }[] }] & never[];
   const name = (['n1', 'n2', 'n3', 'n4'] as const).find((one) => !replicas.some(({ node }) => node === one))!;
-  programs[name] = limited as never;
+  programs[name] = limited;
   await cluster.restart(name);
   await cluster.nodes[name].ready();
   expect(await cluster.nodes[name].group('g', kind).read((state) => state)).toEqual({ total: 1, limits: { daily: 5 } });

@@ -63,7 +63,7 @@ export function changedKind(initial: unknown, stored: unknown, path: Path = []):
   if (kindOf(initial) !== kindOf(stored)) return [path, initial, stored];
   if (!isRecord(initial)) return undefined;
   for (const key in initial) {
-    const found = changedKind(initial[key], directStore.get(stored as object, key), [...path, key]);
+    const found = changedKind(initial[key], directStore.get(stored, key), [...path, key]);
     if (found !== undefined) return found;
   }
   return undefined;

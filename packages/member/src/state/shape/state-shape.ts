@@ -12,8 +12,6 @@ interface Current {
   readonly version: number;
 }
 
-/** A longer initial state may not fit into the first patch, so all founders must have the same. */
-const maxDifferingLength = 262_144;
 /** The groups of a node share a definition, which is warned of once. */
 const warnedOf = new WeakSet<object>();
 
@@ -59,10 +57,6 @@ export class StateShape implements Shape {
     return !this.isEdited && !this.#hasMetOther;
   }
 
-  get isInName(): boolean {
-    return initialIn(this.name, this.#definition.name) !== undefined;
-  }
-
   get needsSnapshot(): boolean {
     return this.#definition.runsOnLeader === true && !this.isBlank && !this.isSelfContained;
   }
@@ -89,7 +83,7 @@ export class StateShape implements Shape {
   }
 
   admits(name: string): boolean {
-    const isSafe = this.isAlike(name) && (this.isBlank ? this.#own.length <= maxDifferingLength : this.isSelfContained);
+    const isSafe = this.isAlike(name) && (this.isBlank || this.isSelfContained);
     this.#hasMetOther ||= isSafe;
     return isSafe;
   }
