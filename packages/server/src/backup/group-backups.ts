@@ -2,7 +2,7 @@ import type { Writable } from 'node:stream';
 import type { CreateGroupOptions, GroupBackupOptions } from '@quorate/groups';
 import { openGroupBackup, prepareGroupRestore } from '@quorate/groups/assembly';
 import type { NodeContext } from '@quorate/groups/assembly';
-import { backupEncoder } from './backup-format.ts';
+import { backupEncoder, snapshotChunks } from './backup-format.ts';
 import type { BackupInfo } from './backup-format.ts';
 import type { BackupStream } from './backup-stream.ts';
 import { load, saveTo, verified } from './embedded-backups.ts';
@@ -43,11 +43,14 @@ export async function restoreGroup(
     sources: 'backupGroup()',
     mismatch: (own: string) => `machines.${options.machine} is ${own}. Correct the option "machine".`,
   };
+  const ownName = restore.machine.name;
   return load(
     path,
     restore.machine,
     async (backup) => {
-      await restore.run({ info: backup.info, state: backup.state() });
+      // The new group has this program's name, so an older backup needs the known fields, which only its own name tells.
+      const state = backup.machine.name === ownName ? backup.state() : snapshotChunks(backup.machine.snapshot());
+      await restore.run({ info: backup.info, state });
       return verified(backup);
     },
     reader,

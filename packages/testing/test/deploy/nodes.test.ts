@@ -83,16 +83,25 @@ test('a new field reaches busy and idle groups, and stays after a rollback', asy
   expect(await cluster.nodes.n2.group('idle', kind).read((state) => state)).toEqual({ total: 1, limits: { daily: 5 } });
 });
 
-test('a node without a replica sees its new field in a group that older programs run', async () => {
+test('a node with a new field sees it without a replica, and gets a replica of a group that began with commands', async () => {
   const programs: Record<string, typeof withCommands> = {};
-  await using cluster = await testNodes({ size: 4, open: (parts) => opening(programs[parts.name] ?? withMutations)(parts) });
-  await (await cluster.nodes.n1.createGroup('g', kind)).execute({ type: 'add', amount: 1 });
-  const [{ replicas }] = (await cluster.nodes.n1.listGroups()) as [{ replicas: { node?: string }[] }] & never[];
-  const name = (['n1', 'n2', 'n3', 'n4'] as const).find((one) => !replicas.some(({ node }) => node === one))!;
-  programs[name] = limited;
-  await cluster.restart(name);
-  await cluster.nodes[name].ready();
-  expect(await cluster.nodes[name].group('g', kind).read((state) => state)).toEqual({ total: 1, limits: { daily: 5 } });
+  await using cluster = await testNodes({ size: 4, open: (parts) => opening(programs[parts.name] ?? withCommands)(parts) });
+  const { n1 } = cluster.nodes;
+  await (await n1.createGroup('g', kind)).execute({ type: 'add', amount: 1 });
+  const hosts = async () => (await n1.listGroups()).flatMap(({ replicas }) => replicas.map(({ node }) => node));
+  const before = await hosts();
+  const [to, node] = Object.entries(cluster.nodes).find(([name]) => !before.includes(name))!;
+  for (const name of ['n1', 'n2', 'n3', 'n4'] as const) {
+    programs[name] = name === to ? limited : withMutations;
+    await cluster.restart(name);
+    await cluster.advance(3000);
+  }
+  const expected = { total: 1, limits: { daily: 5 } };
+  expect(await node.group('g', kind).read((state) => state)).toEqual(expected);
+  await n1.move('g', { from: before[0]!, to });
+  await cluster.advance(10_000);
+  expect(await hosts()).toContain(to);
+  expect(await node.group('g', kind).read((state) => state, { consistency: 'local' })).toEqual(expected);
 });
 
 test('the first read of a new group sees the newest shape', async () => {

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { testCluster } from '@quorate/testing';
 import { memoryNetwork } from '@quorate/transport-memory';
 import { afterAll, expect, test } from 'vitest';
-import { defineState, inspectBackup, nodeHost, openMember, restoreBackup } from '@quorate/server';
+import { defineState, inspectBackup, nodeHost, openMember, openNode, restoreBackup } from '@quorate/server';
+import { freePorts } from '../../../../packages/server/test/fixtures/member.ts';
 import { pageViews } from '../../../../packages/server/test/fixtures/page-views.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'quorate-shape-'));
@@ -49,4 +50,19 @@ test.each(['mutations', 'commands'] as const)('a backup of %s meets an edited in
   await restoreBackup(path, { ...lone(), ...options });
   await using restored = await openMember({ ...lone(), ...options });
   expect(await restored.read((now) => now)).toEqual(expected);
+});
+
+test('a backup without known fields gets the new ones as a group', async () => {
+  const path = join(directory, 'short.backup');
+  {
+    const state = defineState({ name: 'pages', initial: { total: 0 }, commands: functions });
+    await using member = await openMember({ ...lone(), state, directory: join(directory, 'short') });
+    await member.execute(visit);
+    await member.backup(path);
+  }
+  const machines = { pages: defineState({ name: 'pages', initial: { total: 0, limit: 5 }, mutations: functions }) };
+  const nodes = { n1: `tcp://127.0.0.1:${(await freePorts(1))[0]}` };
+  await using node = await openNode({ name: 'n1', members: nodes, machines, directory: join(directory, 'node') });
+  await node.restoreGroup('copy', path, { machine: 'pages' });
+  expect(await node.group('copy', { machine: 'pages' }).read((now) => now)).toEqual({ total: 1, limit: 5 });
 });
