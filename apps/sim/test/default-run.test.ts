@@ -26,7 +26,7 @@ async function report(...flags: string[]): Promise<string> {
   return io.out;
 }
 
-const ofMutations = ['new-version', 'move-from-commands', 'leader-task', 'memory-limit', 'slow-calls'];
+const ofMutations = ['new-version', 'move-from-commands', 'edited-initial', 'leader-task', 'memory-limit', 'slow-calls'];
 
 describe.each(protocolNames)('the default run of %s', (protocol) => {
   test.each([

@@ -14,6 +14,7 @@ export const faultSettings: Readonly<Record<string, (plan: Plan) => boolean>> = 
   'wiped-majority': ({ wipesMajority }) => wipesMajority,
   'new-version': ({ program }) => program?.releases.some(({ version }) => version > 1) === true,
   'move-from-commands': ({ program }) => program?.releases.some(({ hasCommands }) => hasCommands) === true,
+  'edited-initial': ({ program }) => program?.releases.some(({ edits }) => edits !== undefined) === true,
   'leader-task': ({ program }) => program?.hasLeaderTask === true,
   'memory-limit': ({ program }) => (program?.memoryLimitBytes ?? 0) > 0,
   'slow-calls': ({ program }) => program?.slowCalls !== undefined,

@@ -22,6 +22,7 @@ const windows = { heldFiles: 0 };
 const plainProgram = { releases: [], hasLeaderTask: false, memoryLimitBytes: 0 };
 const slowCalls = { atMs: 0, forMs: 0, callMs: 0 };
 const firstRelease = { fromMs: 0, version: 1, hasCommands: false };
+const unedited = { edits: [], initialVersion: 1 };
 
 type OptionalKey<T> = { [K in keyof T]-?: undefined extends T[K] ? K : never }[keyof T];
 
@@ -52,7 +53,7 @@ export function shapedPlan(
   if (problem !== undefined) return { problem };
   const known = { ...defaults, ...optionalFields, disk: { ...defaults.disk, windows }, program: { ...plainProgram, slowCalls } };
   const ofReleases = plan.program?.releases.flatMap((each, i) =>
-    unknownFields(firstRelease, each, `plan.program.releases[${i}]`),
+    unknownFields({ ...firstRelease, ...unedited }, each, `plan.program.releases[${i}]`),
   );
   return { plan, unknown: [...unknownFields(known, value, 'plan'), ...(ofReleases ?? [])] };
 }
@@ -118,6 +119,7 @@ function withCompleteProgram(plan: Plan): Plan {
 function programProblem(program: Plan['program'] = plainProgram): string | undefined {
   const releaseProblem = (release: typeof firstRelease, path: string): string | undefined =>
     differenceOf(firstRelease, release, path) ??
+    differenceOf(unedited, { ...unedited, ...release }, path) ??
     ([1, 2].includes(release.version) ? undefined : `${path}.version is ${release.version}, but must be 1 or 2`);
   return (
     differenceOf(plainProgram, program, 'plan.program') ??

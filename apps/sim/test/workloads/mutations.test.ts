@@ -29,6 +29,27 @@ test('one run moves from commands and upgrades, beside a leader task, watchers a
     expect(marks[mark], mark).toBeGreaterThan(0);
 });
 
+test('one run has founders that differ, rolls an edit back, and deploys an initial of the next version', () => {
+  const common = { version: 1, hasCommands: false };
+  const edited = [
+    { ...common, fromMs: 0, edits: [0, 1, 1] },
+    { ...common, fromMs: 1000 },
+    { ...common, fromMs: 2500, version: 2, edits: [2], initialVersion: 2 },
+  ];
+  const program = { releases: edited, hasLeaderTask: false, memoryLimitBytes: 0 };
+  const { violations, marks, ending } = serviceSubject(raft, 'mutations').run({ ...plan, program });
+  expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
+  for (const mark of [
+    'founders with different initials',
+    'initial edited at a restart',
+    'initial newer than the active version',
+    'new field seen by older code',
+    'value kept against another default',
+    'deleted field stayed deleted',
+  ] as const)
+    expect(marks[mark], mark).toBeGreaterThan(0);
+});
+
 test('an upgrade that never becomes active is reported', () => {
   const subject = serviceSubject(raft, 'mutations', () => ({ machine: (machine) => ({ ...machine, version: 1 }) }));
   // The recovery keeps all members in only some seeds.

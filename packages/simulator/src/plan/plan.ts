@@ -61,7 +61,15 @@ export interface Plan {
   /** The program of the workload `mutations`. Default: one release, without leader tasks or a memory limit. */
   readonly program?: {
     /** A process runs the last release whose time has come when the process starts. */
-    readonly releases: readonly { readonly fromMs: number; readonly version: number; readonly hasCommands: boolean }[];
+    readonly releases: readonly {
+      readonly fromMs: number;
+      readonly version: number;
+      readonly hasCommands: boolean;
+      /** The edit of `initial`, from 0 to 2. A member takes the item at its id modulo the length. Default: no edit. */
+      readonly edits?: readonly number[];
+      /** The version whose shape `initial` has. Default: 1. */
+      readonly initialVersion?: number;
+    }[];
     readonly hasLeaderTask: boolean;
     /** 0: no limit. */
     readonly memoryLimitBytes: number;

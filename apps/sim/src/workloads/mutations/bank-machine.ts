@@ -1,16 +1,20 @@
-import { invariant } from '@quorate/interface';
+import { decodeText, invariant } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import { defineState } from '@quorate/member';
 import type { Output } from '@quorate/member';
-import { plainMachine } from '@quorate/member/assembly';
+import { plainMachine, wholeState } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
 import { emptyBank, pay, upgrade } from './bank.ts';
 import type { Bank, Order, Receipt } from './bank.ts';
+import { additions, dueEdit, requireFields, useFields } from './program/edits.ts';
 
 /** The code that one process runs. */
 export interface Release {
   readonly version: number;
   readonly hasCommands: boolean;
+  /** The position in `additions` of what `initial` has beyond the empty bank. */
+  readonly edit?: number;
+  readonly initialVersion?: number;
   /** True if the log may hold commands, which every release must run alike. */
   readonly isDeterministic?: boolean;
 }
@@ -26,10 +30,13 @@ export interface PaidEvent {
 const stack = 'RangeError\n    at pay (bank.js:10:1)';
 
 /** Returns the state machine of one process, which has its own fee. */
-export function bankMachine(random: () => number, { version, hasCommands, isDeterministic = false }: Release): BankMachine {
+export function bankMachine(random: () => number, release: Release): BankMachine {
+  const { version, hasCommands, isDeterministic = false, initialVersion = 1 } = release;
   const fee = Math.floor(random() * 10);
   const payAtRandom = (bank: Bank, order: Order, atMs: number): Receipt => {
-    const receipt = pay(bank, { ...order, fee, draw: random(), atMs });
+    const edit = dueEdit(release, bank);
+    useFields(edit, bank, order);
+    const receipt = pay(bank, { ...order, fee, draw: random(), atMs, ...(edit > 0 && { edit }) });
     if (receipt.isRefused) throw Object.assign(new RangeError('the payment was refused'), { receipt, stack });
     return receipt;
   };
@@ -46,9 +53,23 @@ export function bankMachine(random: () => number, { version, hasCommands, isDete
     // The event makes the patch as large as the command, and tells which command it stands for.
     load: (_bank: Bank, command: object, _stamp: Stamp, out: Output) => out.emit(command),
   };
-  const common = { name: 'bank', initial: emptyBank, version, ...(version > 1 && { upgrade }) };
+  const initial: Bank = { ...emptyBank, ...additions[release.edit ?? 0] };
+  if (initialVersion > 1) upgrade(initial);
+  const common = { name: 'bank', initial, initialVersion, version, ...(version > 1 && { upgrade }) };
   const state = hasCommands ? defineState({ ...common, commands: functions }) : defineState({ ...common, mutations: functions });
-  return plainMachine(state) as BankMachine;
+  return checkingReads(plainMachine(state) as BankMachine, release);
+}
+
+/** A client cannot tell which release has answered its read, so the process itself checks that the answer has its fields. */
+function checkingReads(machine: BankMachine, release: Release): BankMachine {
+  const read = machine.read?.bind(machine);
+  if (read === undefined || (release.edit ?? 0) === 0) return machine;
+  machine.read = (request) => {
+    const bank = JSON.parse(decodeText(machine.query(wholeState)) ?? '') as Bank;
+    requireFields(dueEdit(release, bank), bank);
+    return read(request);
+  };
+  return machine;
 }
 
 /** A command keeps the changes that precede an exception, so the payment is tried on a copy, and a refusal is returned. */

@@ -8,14 +8,20 @@ import { withSlowCalls } from './program/slow-calls.ts';
 const mutations = { version: 1, hasCommands: false };
 const commands = { ...mutations, hasCommands: true };
 const upgraded = { ...mutations, version: 2 };
+const edited = (...edits: number[]) => ({ ...mutations, edits });
 
-/** The releases that a run deploys in turn. The longest sequence rolls the move to mutations back once. */
-const deploys: readonly (readonly Release[])[] = [
+/** The releases that a run deploys in turn. Some sequences roll the move to mutations or an edit of `initial` back. */
+const deploys: readonly (readonly Omit<NonNullable<Plan['program']>['releases'][number], 'fromMs'>[])[] = [
   [mutations],
   [mutations, upgraded],
-  [mutations, upgraded],
+  [mutations, { ...upgraded, edits: [1], initialVersion: 2 }],
+  [edited(1), { ...upgraded, edits: [2], initialVersion: 2 }],
+  [mutations, edited(1), edited(2)],
+  [mutations, edited(1), mutations, edited(2)],
+  [edited(0, 1, 2), edited(2, 0, 1)],
   [commands, mutations],
   [commands, mutations, upgraded],
+  [commands, mutations, edited(2)],
   [commands, mutations, commands, mutations],
 ];
 
@@ -54,9 +60,13 @@ export function rollingRestart({ voters, learners, spares = 0 }: Plan, fromMs: n
   }));
 }
 
-/** Returns the release that a process runs if it starts at `nowMs`. */
-export function releaseAt({ program }: Plan, nowMs: number): Release {
+/** Returns the release that a member's process runs if it starts at `nowMs`. */
+export function releaseAt({ program }: Plan, nowMs: number, member: number): Release {
   const releases = program?.releases ?? [];
-  const release = releases.findLast(({ fromMs }) => fromMs <= nowMs) ?? mutations;
-  return { ...release, isDeterministic: releases.some(({ hasCommands }) => hasCommands) };
+  const { edits = [], ...release } = releases.findLast(({ fromMs }) => fromMs <= nowMs) ?? edited();
+  return {
+    ...release,
+    edit: edits[member % edits.length] ?? 0,
+    isDeterministic: releases.some(({ hasCommands }) => hasCommands),
+  };
 }

@@ -15,6 +15,8 @@ export interface Payment extends Order {
   readonly fee: number;
   readonly draw: number;
   readonly atMs: number;
+  /** The edit of `initial` whose fields the payment has used. */
+  readonly edit?: number;
 }
 
 export interface Bank {

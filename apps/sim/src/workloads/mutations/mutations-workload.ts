@@ -5,6 +5,8 @@ import { at, decodeText } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
 import { decodeReply, encodeCommand, wholeState } from '@quorate/member/assembly';
 import type { Done, Replica } from '@quorate/replica';
+import { applicationKey } from '@quorate/replica/internal';
+import type { Application } from '@quorate/replica/internal';
 import { clientUrl, drawKinds, logarithm, skipStaleMembers } from '@quorate/simulator';
 import type { Assembly, MemberRecord, Observer, SimClientProcess, SimMember, SimulationContext } from '@quorate/simulator';
 import type { CoverageCounts, MutationMark } from '../../coverage.ts';
@@ -14,10 +16,13 @@ import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../worklo
 import { bankAssembly } from './bank-assembly.ts';
 import { BankHistory } from './bank-history.ts';
 import type { BankMachine } from './bank-machine.ts';
+import { releaseAt } from './bank-plan.ts';
 import { lastLine, openingBalance } from './bank.ts';
 import type { Order, Receipt } from './bank.ts';
 import type { BankProcess } from './program/bank-process.ts';
 import { checkActivation, deployObserver } from './program/deploys.ts';
+import { dueEdit, requireFields, StoredFields } from './program/edits.ts';
+import type { EditedBank } from './program/edits.ts';
 import { runLeaderTask } from './program/leader-task.ts';
 import { MemoryLimit } from './program/memory-limit.ts';
 import { chargeSlowCalls, scheduleSlowCalls } from './program/slow-calls.ts';
@@ -27,6 +32,8 @@ import { watchBank } from './program/watch-bank.ts';
 const lanes = 3;
 /** Few accounts make payments depend on each other. Objects order keys that are integers differently from others. */
 const accounts = ['a', 'b', 'c', '7', '3'];
+
+const isUpgradedInitial = ({ revision, upgradedAt }: EditedBank): boolean => revision === 1 && upgradedAt === 1;
 
 interface Caller extends SimClientProcess {
   readonly number: number;
@@ -54,6 +61,7 @@ export class MutationsWorkload implements CheckedWorkload {
   private readonly bugs: MutationBugs;
   private readonly memory: MemoryLimit | undefined;
   private readonly history: BankHistory;
+  private readonly fields: StoredFields;
   private readonly random: () => number;
   private readonly unknown = new Map<number, UnknownCall>();
   private readonly counts: Partial<CoverageCounts> = {};
@@ -69,9 +77,10 @@ export class MutationsWorkload implements CheckedWorkload {
     this.random = world.chance.stream(drawKinds.workload, 0);
     this.clients = Array.from({ length: plan.workload.clients }, () => world.client());
     const count = this.count.bind(this);
+    this.fields = new StoredFields(world.ledger, count);
     const limitBytes = plan.program?.memoryLimitBytes ?? 0;
     this.memory = limitBytes > 0 ? new MemoryLimit(scene, limitBytes, count) : undefined;
-    const assemble = bankAssembly(scene, protocol);
+    const assemble = bankAssembly(scene, protocol, count);
     this.assembly = (context) => {
       chargeSlowCalls(scene, cluster.member(context.member));
       const parts = assemble(context);
@@ -82,11 +91,7 @@ export class MutationsWorkload implements CheckedWorkload {
       };
     };
     world.ledger.add(deployObserver(scene, count));
-    const reached = ({ id }: MemberRecord): void => {
-      const machine = cluster.member(id).parts?.stateMachine as BankMachine;
-      this.history.reached(id, machine.state());
-      this.memory?.check(id, machine);
-    };
+    const reached = this.reached.bind(this);
     this.observer = skipStaleMembers({ applied: reached, restored: reached });
   }
 
@@ -135,6 +140,19 @@ export class MutationsWorkload implements CheckedWorkload {
     this.judgement = { operations: this.calls, partitions: 1, unknownPartitions: 0 };
   }
 
+  private reached({ id }: MemberRecord): void {
+    const { parts, startedMs } = this.scene.cluster.member(id);
+    const [machine, release] = [parts?.stateMachine as BankMachine, releaseAt(this.scene.plan, startedMs, id)];
+    const bank = machine.state();
+    const edit = dueEdit(release, bank);
+    if (edit !== release.edit) this.count('initial newer than the active version');
+    requireFields(edit, bank);
+    // A blank state is this program's `initial`, which the first patch of an older release may still replace.
+    if (!isUpgradedInitial(bank) || !(Reflect.get(machine, applicationKey) as Application).shape.isBlank)
+      this.history.reached(id, this.fields.check(`member ${id}`, bank, edit));
+    this.memory?.check(id, machine);
+  }
+
   private runProgram(process: BankProcess): void {
     this.bugs.replica?.(process.replica);
     this.memory?.impose(process);
@@ -172,7 +190,8 @@ export class MutationsWorkload implements CheckedWorkload {
         payment.done(error, reply);
       } else if (reply !== undefined) {
         this.calls += 1;
-        this.history.read(floor, decodeText(reply) ?? '');
+        const bank = this.fields.check('a read', JSON.parse(decodeText(reply) ?? '') as EditedBank);
+        if (floor > 0 || !isUpgradedInitial(bank)) this.history.read(floor, JSON.stringify(bank));
       }
     };
     this.pending += 1;

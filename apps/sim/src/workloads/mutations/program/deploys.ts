@@ -12,7 +12,8 @@ export function deployObserver({ cluster, plan }: SimulationContext, count: (mar
   return {
     applied({ id }, command, { index, version = 1 }) {
       const isPatch = lastLine(command).length < command.length;
-      if (isPatch && releaseAt(plan, cluster.member(id).startedMs).hasCommands) count('patch applied by a member with commands');
+      if (isPatch && releaseAt(plan, cluster.member(id).startedMs, id).hasCommands)
+        count('patch applied by a member with commands');
       if (index <= (last?.index ?? 0)) return;
       if (last?.isPatch === !isPatch) count(isPatch ? 'patch after a command' : 'command after a patch');
       if (version > (last?.version ?? version)) count('state upgraded');

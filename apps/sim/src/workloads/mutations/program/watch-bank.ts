@@ -23,7 +23,7 @@ export function watchBank({ scene, record, host, replica, machine, count }: Bank
       heard = { revision, index };
     }
   });
-  let seen = { wakes: changes.revision, revision: 0 };
+  let seen = { wakes: changes.revision, revision: machine.state().revision };
   const check = (): void => {
     const now = { wakes: changes.revision, revision: machine.state().revision };
     if (now.revision !== seen.revision) {
