@@ -153,8 +153,8 @@ function plainReads(
   { tasks, ...target }: Omit<GroupTarget, 'isPlain'> & { readonly context: NodeContext; readonly tasks: GroupTasks },
   read: Read,
 ): Pick<StateGroup<object, unknown, unknown>, 'read'> & { watch(query: unknown, options?: WatchOptions<Consistency>): unknown } {
-  const stateIn = (answer: Uint8Array): object =>
-    (target.context.options.machines.get(target.machine)?.({ name: target.name }) as PlainMachine<object>).stateIn(answer);
+  const create = target.context.options.machines.get(target.machine) as (group: { name: string }) => PlainMachine<object>;
+  const stateIn = (answer: Uint8Array): object => create(target).stateIn(answer);
   return {
     async read(look, options) {
       if (typeof look !== 'function') return decodeResult(await read(encodeQuery(look, 'look'), options)) as never;

@@ -84,6 +84,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
       current.changed();
       if (isPatch(command)) return patches.apply(command, stamp, out);
       if (shape.isBlank) current.leaveBlank();
+      shape.beforeCommand(stamp.index);
       patches.leave('commands');
       patches.hasRunCommands = true;
       return run(current.state, command, stamp, out);

@@ -83,7 +83,7 @@ test('local reads, queries and watches see a new field without a quorum', async 
   await cluster.deploy(shop(second), ['a']);
   await cluster.lead('b');
   cluster.isolate('a');
-  const member = cluster.get('a') as any;
+  const member = cluster.get('a');
   const values = collect(member.watch((state) => state.limit, { consistency: 'local' }));
   expect(await cluster.world.run(member.read({ type: 'all' }, { consistency: 'local' }))).toEqual({ ...second, total: 1 });
   await cluster.world.until(() => values.items.length > 0);
@@ -141,4 +141,16 @@ test('a program with commands cannot join with another initial state', async () 
   const join = { join: ['memory://a'], members: { d: 'memory://d' }, joinTransport: cluster.network.transport() };
   await expect(cluster.open('d', { state, ...join })).rejects.toThrow(/E_SERVICE/u);
   expect(cluster.get('a').status().config.members).toHaveLength(1);
+});
+
+test('code with a new field runs no logged command, even if the name has the first initial', async () => {
+  const cluster = await started(defineState({ name: 'shop', initial: { total: 0 }, commands: functions }), raft, ['a']);
+  await cluster.advance(1000);
+  cluster.crash('a');
+  await expect(cluster.open('a', { state: shop({ total: 0, limit: 5 }) })).rejects.toThrow(
+    /^E_SERVICE.*is a command from before/u,
+  );
+  await cluster.open('a', { state: shop({ total: 3 }) });
+  await cluster.deploy(shop({ total: 0, limit: 5 }));
+  expect(await cluster.states()).toEqual([{ total: 1, limit: 5 }]);
 });

@@ -3,7 +3,7 @@ import { raft } from '@quorate/raft';
 import { defineState } from '../../src/index.ts';
 import { Deployed } from '../fixtures/deploys.ts';
 
-type Shop = Record<string, any>;
+type Shop = Record<string, never>;
 
 const parentOf = (state: Shop, path: string) =>
   path
@@ -20,12 +20,12 @@ export const functions = {
 };
 
 export const shop = (initial: object, more: object = {}) =>
-  defineState({ name: 'shop', initial: initial as Shop, mutations: functions, queries: { all: (state) => state }, ...more });
+  defineState({ name: 'shop', initial, mutations: functions, queries: { all: (state) => state }, ...more });
 export const add = { type: 'add' };
 /** With this field, the state machine's name has only a checksum of the initial state. */
 export const long = { text: 'x'.repeat(100) };
 
-export async function started(state: object, core: () => CoreKind<any> = raft, names?: string[], options = {}) {
+export async function started(state: object, core: () => CoreKind<unknown> = raft, names?: string[], options = {}) {
   const cluster = await new Deployed({ core: core(), state, ...options }, names).start();
   await cluster.send('a', add);
   return cluster;

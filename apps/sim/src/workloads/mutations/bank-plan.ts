@@ -21,7 +21,7 @@ const deploys: readonly (readonly Omit<NonNullable<Plan['program']>['releases'][
   [edited(0, 1, 2), edited(2, 0, 1)],
   [commands, mutations],
   [commands, mutations, upgraded],
-  [commands, mutations, edited(2)],
+  [edited(2), mutations, upgraded],
   [commands, mutations, commands, mutations],
 ];
 

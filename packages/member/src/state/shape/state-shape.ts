@@ -105,6 +105,11 @@ export class StateShape implements Shape {
     return this.isEdited ? first : undefined;
   }
 
+  /** Throws if this program's function would run a logged command on a state that lacks the program's new fields. */
+  beforeCommand(index: number): void {
+    if (this.#new.length > 0 && this.#isDue) throw this.#refusal(`entry ${index} is a command from before the move to mutations`);
+  }
+
   /** Takes the note of a snapshot that replaces the state. Throws, and changes nothing, if the known fields cannot be told. */
   restored({ fields, isBlank = false }: Pick<Note, 'fields' | 'isBlank'>): void {
     this.record(isBlank ? undefined : (fields ?? this.#known ?? fieldsOf(this.#firstState())));
@@ -176,9 +181,13 @@ export class StateShape implements Shape {
 
   #firstState(): object {
     if (this.#first !== undefined) return JSON.parse(this.#first) as object;
+    throw this.#refusal(`the data still builds on the initial state of ${this.name}`);
+  }
+
+  #refusal(why: string): Error {
     const text =
-      `initial was edited, but the data still builds on the initial state of ${this.name}. Start all members once with that initial ` +
-      'and with mutations, wait until they are ready, and close them. Then make the edit. The data was not changed.';
-    throw this.context?.serviceError(text) ?? Object.assign(new Error(text), { code: 'E_SERVICE' });
+      `initial was edited, but ${why}. Start all members once with the previous initial and with mutations, wait until they are ready, ` +
+      'and close them. Then make the edit. The data was not changed.';
+    return this.context?.serviceError(text) ?? Object.assign(new Error(text), { code: 'E_SERVICE' });
   }
 }
