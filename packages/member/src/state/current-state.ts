@@ -5,7 +5,7 @@ import type { StateDefinition } from './state-definition.ts';
 
 type Definition<State extends object> = Pick<
   StateDefinition<State, never, unknown>,
-  'name' | 'initial' | 'initialVersion' | 'runsOnLeader' | 'upgrade'
+  'name' | 'initial' | 'initialVersion' | 'runsOnLeader' | 'version' | 'upgrade'
 >;
 
 interface Parts {

@@ -94,3 +94,29 @@ test('initialVersion must not exceed version', async () => {
     /initialVersion must not/u,
   );
 });
+
+test('a renaming without initialVersion loses nothing, and is reported', async () => {
+  const cluster = await started(shop({ total: 0 }), raft, ['a']);
+  await cluster.deploy(shop({ count: 0 }, { version: 2, upgrade: rename }));
+  expect([await cluster.states(), cluster.warnings]).toEqual([
+    [{ count: 1 }],
+    [expect.stringContaining('Set initialVersion: 2')],
+  ]);
+});
+
+test('a new field beside a new version is there before that version is active', async () => {
+  const cluster = await started(shop({ total: 0 }));
+  await cluster.deploy(shop({ total: 0, limit: 5 }, { version: 2, upgrade: (state) => void (state.total += state.limit) }), [
+    'a',
+  ]);
+  expect([await local(cluster, 'a'), cluster.warnings]).toEqual([{ total: 1, limit: 5 }, []]);
+});
+
+test('an upgrade that has differed is not tried again until it passes by chance', async () => {
+  const cluster = await started(shop({ total: 0 }));
+  let runs = 0;
+  await cluster.deploy(shop({ total: 0 }, { version: 2, upgrade: (state) => void (state.id = Math.min(++runs, 2)) }));
+  await cluster.send('a', add);
+  await cluster.advance(20_000);
+  expect(cluster.versions()).toEqual(times(3, 1));
+});

@@ -179,7 +179,12 @@ export class UpgradeTrials<M> {
     const { config } = member.roster;
     const problem = results.problem((id) => memberName(config, id));
     if (problem === undefined && results.needsOwnRun) return this.prepare(member.options.self, version, attempt.index);
-    if (problem !== undefined && config.members.length > 1) return this.fail(member.options.self, version, problem);
+    if (problem !== undefined && config.members.length > 1) {
+      this.fail(member.options.self, version, problem);
+      // Repeated trials of an upgrade that reads a clock would agree in the end, by chance.
+      attempt.dueMs = Number.POSITIVE_INFINITY;
+      return;
+    }
     if (problem !== undefined)
       member.log(
         'warn',
@@ -233,7 +238,7 @@ export class UpgradeTrials<M> {
     member.log(
       'error',
       `E_STATE_MACHINE: version ${version} of ${this.application.name} is not activated, because its trial on a copy of the state of ${this.failed.member} has failed: ${problem} ` +
-        `The cluster keeps serving with version ${member.versionInForce}. Deploy a repaired upgrade or the previous code, or repair the state with a command.`,
+        `The cluster keeps serving with version ${member.versionInForce}. Deploy a repaired upgrade or the previous code, or repair the state with a mutation or command.`,
     );
   }
 }

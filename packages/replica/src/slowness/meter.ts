@@ -17,10 +17,10 @@ export class Meter {
   /** Set on a node, which leads groups even while it does not lead the directory. It is called after each period. */
   onPeriod: (() => void) | undefined;
 
-  /** The work for clients so far. A millisecond in users' code counts as one call, because such calls can be few and long. */
-  get work(): number {
-    let work = this.calls;
-    for (const budget of this.budgets) work += budget.clientsMs;
-    return work;
+  /** The time in users' code for clients so far. */
+  get clientsMs(): number {
+    let ms = 0;
+    for (const budget of this.budgets) ms += budget.clientsMs;
+    return ms;
   }
 }

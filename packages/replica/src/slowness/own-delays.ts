@@ -12,12 +12,17 @@ const minCapacity = 100;
 /** The known capacity halves in about ten minutes of periods, because the kind of load may have changed. */
 const capacityDecay = 0.999;
 
-/** The means of one period. */
-export interface Period {
+export interface LoopPeriod {
   readonly lagMs: number;
+  /** The part of the lag that users' code has not caused. */
+  readonly ownLagMs: number;
+  readonly callsPerSecond: number;
+}
+
+/** The means of one period. */
+export interface Period extends LoopPeriod {
   readonly writeMs: number | undefined;
   readonly roundTrip: RoundTrip | undefined;
-  readonly callsPerSecond: number;
 }
 
 /** The delays of this member, and the part of them that another member in its place would not have. */
@@ -30,10 +35,10 @@ export class OwnDelays {
   /** The rate of calls up to which load does not explain a lag: about what this member has served without one, or a third of its peak. */
   private capacity = minCapacity;
 
-  add(now: number, { lagMs, writeMs, roundTrip, callsPerSecond }: Period): void {
+  add(now: number, { lagMs, ownLagMs, writeMs, roundTrip, callsPerSecond }: Period): void {
     const shown = lagMs <= quickLagMs ? 1.25 * callsPerSecond : callsPerSecond / 3;
     this.capacity = Math.max(minCapacity, this.capacity * capacityDecay, shown);
-    this.delays['event-loop'].add(now, lagMs, callsPerSecond > this.capacity ? 0 : lagMs);
+    this.delays['event-loop'].add(now, lagMs, callsPerSecond > this.capacity ? 0 : ownLagMs);
     // A write and a round trip each wait for the event loop more than once.
     const inLoopMs = 3 * lagMs;
     this.delays.disk.add(now, writeMs, (writeMs ?? 0) - inLoopMs);

@@ -1,4 +1,5 @@
 import type { Member } from '../member.ts';
+import type { LoopPeriod } from './own-delays.ts';
 import { Mean } from './statistics.ts';
 
 const periodMs = 1000;
@@ -12,7 +13,7 @@ const gridMs = 10;
 /** Receives the samples. Both functions are called outside a turn. */
 export interface SampleListener {
   sampled(): void;
-  periodEnded(lagMs: number, callsPerSecond: number): void;
+  periodEnded(loop: LoopPeriod): void;
 }
 
 /** Measures the lag of the event loop a few times per second, and has one write timed each time. A pause of any length is one sample. */
@@ -20,9 +21,11 @@ export class Sampler<M> {
   private readonly member: Member<M>;
   private readonly listener: SampleListener;
   private readonly lagMs = new Mean();
+  private readonly ownLagMs = new Mean();
+  private clientsMs = 0;
   private timer: { cancel(): void } | undefined;
   private samples = 0;
-  private period = { beganMs: 0, endMs: 0, work: 0 };
+  private period = { beganMs: 0, endMs: 0, calls: 0 };
 
   constructor(member: Member<M>, listener: SampleListener) {
     this.member = member;
@@ -32,7 +35,7 @@ export class Sampler<M> {
   start(): void {
     if (this.timer !== undefined) return;
     const now = this.member.now();
-    this.period = { beganMs: now, endMs: now + periodMs, work: this.member.meter.work };
+    this.period = { beganMs: now, endMs: now + periodMs, calls: this.member.meter.calls };
     this.arm(now);
   }
 
@@ -50,12 +53,16 @@ export class Sampler<M> {
     const { member, period } = this;
     if (!member.alive) return;
     const now = member.now();
+    const { calls, clientsMs } = member.meter;
     this.lagMs.add(now - dueMs);
+    // A pause of the process inside users' code excuses only this sample. Long calls precede every late one.
+    this.ownLagMs.add(Math.max(0, now - dueMs - (clientsMs - this.clientsMs)));
+    this.clientsMs = clientsMs;
     member.meter.wantsWrite = true;
     this.arm(now);
     if (now < period.endMs) return this.listener.sampled();
-    const { work } = member.meter;
-    this.period = { beganMs: now, endMs: Math.max(period.endMs, now - periodMs / 2) + periodMs, work };
-    this.listener.periodEnded(this.lagMs.take() ?? 0, (1000 * (work - period.work)) / (now - period.beganMs));
+    this.period = { beganMs: now, endMs: Math.max(period.endMs, now - periodMs / 2) + periodMs, calls };
+    const callsPerSecond = (1000 * (calls - period.calls)) / (now - period.beganMs);
+    this.listener.periodEnded({ lagMs: this.lagMs.take() ?? 0, ownLagMs: this.ownLagMs.take() ?? 0, callsPerSecond });
   }
 }

@@ -1,7 +1,7 @@
 import type { MemberId } from '@quorate/interface';
 import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
-import { OwnDelays } from './own-delays.ts';
+import { type LoopPeriod, OwnDelays } from './own-delays.ts';
 import { Probes } from './probes.ts';
 import { Sampler } from './sampler.ts';
 import type { SlowLeader } from './slow-leader.ts';
@@ -40,7 +40,7 @@ export class Slowness<M> {
       sampled: () => {
         if (member.now() < this.watchUntilMs) member.post(() => this.probes.send(roster.config.voters, member.now()));
       },
-      periodEnded: (lagMs, callsPerSecond) => member.post(() => this.endPeriod(lagMs, callsPerSecond)),
+      periodEnded: (loop) => member.post(() => this.endPeriod(loop)),
     });
   }
 
@@ -61,14 +61,14 @@ export class Slowness<M> {
     return { ...(slowMembers.length > 0 && { slowMembers }), ...(skewedClocks.length > 0 && { skewedClocks }) };
   }
 
-  private endPeriod(lagMs: number, callsPerSecond: number): void {
+  private endPeriod(loop: LoopPeriod): void {
     const { member, roster, links } = this.parts;
     const { meter } = member;
     if (member.state !== 'running') return;
     const now = member.now();
     const roundTrip = this.probes.endPeriod(now);
     if (roundTrip?.isUnusual === true) this.watchUntilMs = now + closeWatchMs;
-    this.own.add(now, { lagMs, writeMs: meter.writeMs.take(), roundTrip, callsPerSecond });
+    this.own.add(now, { writeMs: meter.writeMs.take(), roundTrip, ...loop });
     const peers = this.allVitals(now);
     peers.delete(member.options.self);
     const linkedVoters = roster.config.voters.filter((id) => id === member.options.self || links.linkOf(id) !== undefined).length;

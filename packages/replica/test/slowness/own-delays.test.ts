@@ -4,10 +4,11 @@ import { OwnDelays } from '../../src/slowness/own-delays.ts';
 const quiet = { lagMs: 0, writeMs: undefined, roundTrip: undefined, callsPerSecond: 0 };
 
 /** Each stage is a number of periods, and how they differ from a quiet one. */
-function after(...stages: [number, object][]): OwnDelays {
+function after(...stages: [number, { lagMs?: number; [key: string]: unknown }][]): OwnDelays {
   const own = new OwnDelays();
   let now = 0;
-  for (const [periods, period] of stages) for (let i = 0; i < periods; i++) own.add((now += 1000), { ...quiet, ...period });
+  for (const [periods, period] of stages)
+    for (let i = 0; i < periods; i++) own.add((now += 1000), { ...quiet, ownLagMs: period.lagMs ?? 0, ...period });
   return own;
 }
 

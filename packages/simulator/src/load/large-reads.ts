@@ -77,13 +77,14 @@ export class LargeReads {
     if (process === undefined || replica === undefined || parts === undefined) return;
     process.input(() => {
       const request = this.read();
-      // Query the state machine directly in the same turn, to know what the response must be.
-      const whole = parts.stateMachine.query(request);
+      let whole: Uint8Array = new Uint8Array(0);
+      // A read may wait behind others, so the state machine is asked for the right response just before the read runs.
+      const choice = { consistency: 'local', onServed: () => void (whole = parts.stateMachine.query(request)) } as const;
       const answered = (error: ConsensusError | undefined, got: Uint8Array | undefined): void => {
         if (error === undefined) this.compare(id, whole, got ?? new Uint8Array(0));
         else this.checkError(id, error);
       };
-      replica.query(request, 'local', process.host.monotonicMs() + timeoutMs, answered, (answer) => {
+      replica.query(request, choice, process.host.monotonicMs() + timeoutMs, answered, (answer) => {
         this.open.set(answer, process);
         this.checkBound(id, process);
         // Of every three responses, one is never consumed, one quickly and one slowly.

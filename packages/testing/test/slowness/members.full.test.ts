@@ -46,6 +46,14 @@ describe.each(cores)('with %s', (_, core) => {
 });
 
 describe('a slow leader is replaced', () => {
+  test('if some of its pauses fall into mutations', async () => {
+    const { machines, members, pass } = await start(raft, { world: { callMs: { fill: 120 } } });
+    machines.slow(0, 'throttled');
+    machines.every(1000, () => void members[1].execute({ type: 'fill' }).catch(() => undefined));
+    await pass(12_000);
+    expect(machines.moves).toHaveLength(1);
+  });
+
   test.each(['blocked', 'flapping', 'disk of 200 ms'] as const)('if it is %s', async (fault) => {
     const { machines, measure, pass } = await start();
     machines.slow(0, fault);

@@ -3,6 +3,7 @@ import type { Stamp } from '@quorate/interface';
 import { fieldsOf } from '@quorate/interface/internal';
 import type { CallMeter } from '../memory/call-meter.ts';
 import { plainSize } from '../memory/plain-size.ts';
+import { isStackOverflow } from '../memory/stack-trial.ts';
 import { checkPlain, isPromise, textOf } from '../plain-values.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { recordWrites } from './draft/record-writes.ts';
@@ -24,8 +25,8 @@ export interface Outcome extends Effects {
 /** Is told of an exception that points to a mistake in a mutation, with the text that the caller gets. */
 export type OnBug = (command: unknown, text: string) => void;
 
-/** The language throws these errors. A program that refuses a call throws `Error`, a class of its own, or an error with a `code`. */
-const languageErrors: ReadonlySet<unknown> = new Set(['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError', 'URIError']);
+/** The language throws these errors. A program that refuses a call throws `Error`, `RangeError`, a class of its own, or an error with a `code`. */
+const languageErrors: ReadonlySet<unknown> = new Set(['TypeError', 'ReferenceError', 'SyntaxError', 'URIError']);
 const replyAdvice =
   'An arrow function without braces returns the value that it assigns. If the caller needs no reply, write (state) => { state.list = …; }. Otherwise return less.';
 const maxTextLength = 2000;
@@ -95,7 +96,7 @@ function isBug(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   const { code } = error as { readonly code?: unknown };
   // `E_USAGE` reports a reply or an event that is not JSON, and the codes of Node's own errors begin with `ERR_`.
-  if (code === 'E_USAGE' || error.name === 'DataCloneError') return true;
+  if (code === 'E_USAGE' || error.name === 'DataCloneError' || isStackOverflow(error)) return true;
   const isPlain =
     code === undefined ? error.constructor.name === error.name : typeof code === 'string' && code.startsWith('ERR_');
   return isPlain && languageErrors.has(error.name);

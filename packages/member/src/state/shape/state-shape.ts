@@ -5,7 +5,10 @@ import { pathText } from '../mutations/patches/writes.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { changedKind, type Default, type Fields, fieldsOf, kindOf, missingParts, unknownFields, withDefaults } from './fields.ts';
 
-type Definition = Pick<StateDefinition<object, never, unknown>, 'name' | 'initial' | 'initialVersion' | 'runsOnLeader'>;
+type Definition = Pick<
+  StateDefinition<object, never, unknown>,
+  'name' | 'initial' | 'initialVersion' | 'runsOnLeader' | 'version' | 'upgrade'
+>;
 
 interface Current {
   readonly state: object;
@@ -24,7 +27,6 @@ export class StateShape implements Shape {
   name: string;
   context: ApplicationContext | undefined;
   isSelfContained = false;
-  readonly initialVersion: number;
   readonly #definition: Definition;
   readonly #current: Current;
   #own: string;
@@ -35,13 +37,19 @@ export class StateShape implements Shape {
   #new: readonly Default[] = [];
   #view: object | undefined;
   #hasMetOther = false;
+  /** True if an edit has both added and removed fields beside an `upgrade`, and `initialVersion` is not given. */
+  #looksRenamed = false;
 
   constructor(definition: Definition, current: Current) {
     this.#definition = definition;
     this.#current = current;
     this.#own = this.#first = JSON.stringify(definition.initial);
     this.name = machineNameOf(definition.name, this.#own);
-    this.initialVersion = definition.initialVersion ?? 1;
+  }
+
+  /** The default of a renamed field must wait for `upgrade`, even if the program has forgotten to say so. */
+  get initialVersion(): number {
+    return this.#definition.initialVersion ?? (this.#looksRenamed ? (this.#definition.version ?? 1) : 1);
   }
 
   get isBlank(): boolean {
@@ -120,6 +128,9 @@ export class StateShape implements Shape {
     const hasNew = known !== undefined && this.#definition.runsOnLeader === true;
     this.#known = known;
     this.#new = hasNew ? [...unknownFields(this.blankState(), known)] : [];
+    const { initial, initialVersion, version = 1, upgrade } = this.#definition;
+    const mayRename = this.#new.length > 0 && initialVersion === undefined && version > 1 && upgrade !== undefined;
+    this.#looksRenamed = mayRename && unknownFields(known, fieldsOf(initial)).next().done !== true;
     this.changed();
     if (this.#definition.runsOnLeader === true) this.context?.wake();
   }
@@ -164,10 +175,17 @@ export class StateShape implements Shape {
   }
 
   warning(): string | undefined {
-    const isChecked = this.isEdited && !this.isBlank && this.#isDue && !warnedOf.has(this.#definition);
-    const found = isChecked ? changedKind(this.#definition.initial, this.#current.state) : undefined;
+    const text = warnedOf.has(this.#definition) ? undefined : this.#mistake();
+    if (text !== undefined) warnedOf.add(this.#definition);
+    return text;
+  }
+
+  #mistake(): string | undefined {
+    const { name, initial, version } = this.#definition;
+    if (this.#looksRenamed && !this.#isDue)
+      return `initial of ${name} seems to have the shape of version ${version}. Set initialVersion: ${version}, or new clusters and groups will run upgrade on that shape. If initial has the shape of version 1, set initialVersion: 1.`;
+    const found = this.isEdited && !this.isBlank && this.#isDue ? changedKind(initial, this.#current.state) : undefined;
     if (found === undefined) return undefined;
-    warnedOf.add(this.#definition);
     const [path, own, stored] = found;
     return (
       `${pathText(path)} of ${this.#definition.name} is ${kindOf(own)} in initial, but ${kindOf(stored)} in the data, which an edit never changes. ` +
