@@ -160,9 +160,8 @@ export class Turn<M> {
     if (now >= driver.nextDeadlineMs()) member.step({ type: 'wake' });
     control.visit(control.beforeCommands, now);
 
-    const isHeld = this.holdsCommands();
     const isSealing = eras?.sealing.isActive === true;
-    this.takeCommands(now, !isHeld && !isSealing);
+    const isHeld = this.takeCommands(now, isSealing);
     if (!isSealing) reads.flush(now);
     this.drainAll();
     if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
@@ -188,13 +187,17 @@ export class Turn<M> {
     if (member.share === undefined) member.userTime.budget.beginRound();
   }
 
-  private takeCommands(now: number, takesOwn: boolean): void {
+  /** Returns true if the leader holds commands back. */
+  private takeCommands(now: number, isSealing: boolean): boolean {
     const { proposals, forwarded, clientServer, member } = this.parts;
     const isForwardedFirst = proposals.backlog.last === 'own';
     if (isForwardedFirst) forwarded.work();
-    if (takesOwn) proposals.flush(now);
+    // The forwarded commands may have ended a chain of patches, so this question comes after them.
+    const isHeld = this.holdsCommands();
+    if (!isHeld && !isSealing) proposals.flush(now);
     if (!isForwardedFirst) forwarded.work();
     if (proposals.backlog.exists) clientServer?.logAdvances(member.options.self);
+    return isHeld;
   }
 
   private holdsCommands(): boolean {

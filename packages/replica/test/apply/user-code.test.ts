@@ -198,7 +198,7 @@ describe('a state machine with a mistake in it', () => {
     const cluster = new Cluster(slotKind, { stateMachine: faulty(broken, 'query', fails) }).start();
     const client = new ManualClient(cluster, cluster.elected().id);
     client.send({ kind: 'client-queries', consistency: 'local', first: 1, deadlineMs: 1000, lengths: [1] }, [encodeText('k')]);
-    const text = expect.stringMatching(/^E_STATE_MACHINE: query .* no such thing\.$/u) as string;
+    const text = expect.stringMatching(/^E_STATE_MACHINE: query .* no such thing\.\ncause: \{.*"no such thing".*\}$/u) as string;
     expect(client.next(1)).toEqual([{ number: 1, code: consensusErrorCodes.indexOf('E_USAGE') + 1, text }]);
   });
 

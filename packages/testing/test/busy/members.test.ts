@@ -1,3 +1,4 @@
+import { defineState } from '@quorate/member';
 import { describe, expect, test } from 'vitest';
 import { testCluster } from '../../src/index.ts';
 import { book, cores, outcomes, scan, shop, times, total } from './shop.ts';
@@ -246,4 +247,20 @@ test('a misspelt type in callMs fails the test', async () => {
   const cluster = await testCluster({ state: shop().state, callMs: { book: 1, scan: 1, selector: 1, boko: 40 } });
   await expect(cluster.close()).rejects.toThrow(/^E_USAGE: callMs names "boko", .*allowed: .*book/u);
   await cluster.close();
+});
+
+test('a leader survives if forwarded mutations fill its window just before its own', async () => {
+  const state = defineState({
+    name: 'texts',
+    initial: { count: 0, text: '' },
+    mutations: { fill: (texts) => void (texts.text = String(++texts.count).padEnd(12_000)) },
+  });
+  const limits = { commandBytes: 16_384, core: { windowBytes: 32_768, messageBytes: 16_384 } };
+  await using cluster = await testCluster({ state, limits });
+  const leader = await cluster.leader();
+  await leader.execute({ type: 'fill' });
+  // The pause makes the calls of all members arrive in one turn.
+  cluster.pause(leader, 20);
+  await Promise.all(Object.values(cluster.members).flatMap((member) => times(5, () => member.execute({ type: 'fill' }))));
+  expect(await leader.read(({ count }) => count)).toBe(16);
 });
