@@ -64,8 +64,11 @@ export class CurrentState<State extends object> {
 
   /** Runs the steps of `upgrade` that lead to a version. */
   migrate(to: number, from: number = this.shapeVersion): void {
+    const definition = this.#definition;
     try {
-      for (let version = from + 1; version <= to; version++) this.#definition.upgrade?.(this.state, version);
+      // A version may be a date, so nothing counts up to it without an `upgrade`.
+      if (definition.upgrade !== undefined)
+        for (let version = from + 1; version <= to; version++) definition.upgrade(this.state, version);
     } catch (error) {
       // The trial has passed with another `initial`, and the next patch in the log may well replace this state.
       if (!this.shape.isBlank || !this.shape.isEdited) throw error;
