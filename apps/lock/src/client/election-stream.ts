@@ -1,7 +1,8 @@
 import { pathOf } from './api-path.ts';
-import { refusalOf, type EndpointCaller } from './endpoint-caller.ts';
+import type { EndpointCaller } from './endpoint-caller.ts';
 import { LockClientError } from './lock-client-error.ts';
-import { linked, sleep } from './timers.ts';
+import { refusalOf } from './responses.ts';
+import { linked, monotonicMs, sleep } from './timers.ts';
 
 /** The leader of an election. */
 export interface Leader {
@@ -45,6 +46,18 @@ async function* streamOf({ caller, send, name, signal }: Observation): AsyncGene
   const disconnect = (): void => scope.abort(new Error('the event stream timed out or its endpoint failed'));
   const unwatch = caller.watch(endpoint, disconnect);
   let timer = setTimeout(disconnect, idleTimeoutMs);
+  // A silent member loses this stream as soon as another member has answered in its place.
+  const untilMs = monotonicMs() + idleTimeoutMs;
+  const probe = {
+    method: 'GET',
+    path: pathOf('elections', name, 'leader'),
+    signal: scope.signal,
+    attemptMs: idleTimeoutMs,
+  } as const;
+  const silence = setTimeout(
+    () => void caller.call({ ...probe, untilMs: () => untilMs }).catch(() => undefined),
+    caller.silenceMs / 2,
+  );
   try {
     const response = await send(`${endpoint}${pathOf('elections', name, 'observe')}`, { signal: scope.signal });
     if (response.status !== 200 || response.body === null) {
@@ -57,6 +70,7 @@ async function* streamOf({ caller, send, name, signal }: Observation): AsyncGene
     // Not read with `for await`, because in Safari a body is not iterable.
     const reader = response.body.getReader();
     for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      clearTimeout(silence);
       clearTimeout(timer);
       timer = setTimeout(disconnect, idleTimeoutMs);
       text += decoder.decode(read.value, { stream: true });
@@ -71,6 +85,7 @@ async function* streamOf({ caller, send, name, signal }: Observation): AsyncGene
     // Any other error means that the connection was lost, and the caller reconnects.
     if (error instanceof LockClientError) throw error;
   } finally {
+    clearTimeout(silence);
     clearTimeout(timer);
     unwatch();
     // Close the connection even if the caller stopped iterating early.

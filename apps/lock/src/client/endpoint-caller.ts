@@ -1,49 +1,55 @@
 import { LockClientError } from './lock-client-error.ts';
-import { monotonicMs, onAbort, sleep } from './timers.ts';
+import { RequestSlots } from './request-slots.ts';
+import { type CallResponse, errorOf, objectOf, withUnknownOutcome } from './responses.ts';
+import { linked, monotonicMs, onAbort, setBackgroundTimeout, sleep } from './timers.ts';
 
-/** The description of one HTTP call, which may take several attempts. */
-export interface CallPlan {
+/** One HTTP request. */
+interface RequestPlan {
   readonly method: 'GET' | 'POST' | 'DELETE';
   readonly path: string;
   readonly body?: object;
   /** Aborts the call, which then rejects with the signal's reason. */
   readonly signal: AbortSignal;
-  /** The timeout of one attempt, after which the next endpoint is tried. */
+  /** The timeout of one attempt. */
   readonly attemptMs: number;
-  /** Returns the deadline after which no new attempt starts. It is a function because session renewals extend the deadline. */
-  readonly untilMs: () => number;
-  /** If true, the process may end between two attempts. Default false. */
-  readonly background?: boolean;
 }
 
-/** The response to a call. */
-export interface CallResponse {
-  readonly status: number;
-  readonly body: Readonly<Record<string, unknown>>;
-  /** The time at which the successful attempt was sent. */
-  readonly sentMs: number;
+/** The description of one HTTP call, which may take several attempts. */
+export interface CallPlan extends RequestPlan {
+  /** Returns the deadline after which no new attempt starts. It is a function because session renewals extend the deadline. */
+  readonly untilMs: () => number;
+  /** True for the calls that keep the session. They wait for no others, and the process may end between two attempts. Default false. */
+  readonly background?: boolean;
 }
 
 const maxBackoffMs = 500;
 const initialBackoffMs = 10;
+/** After this time without an answer, or twice as long as the last answer took, the next endpoint is asked too. */
+const minSilenceMs = 1000;
+const maxRequests = 256;
 /** The HTTP statuses that are retried, because another member or a later attempt may succeed. */
 const retryableStatuses: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
+/** The default reason of an abort costs a stack trace for each request. */
+const abandoned = new Error('the request was abandoned');
 
 /**
  * Sends HTTP calls with retries and failover between endpoints. All calls share the current endpoint. When one call finds that
- * endpoint dead, the others abandon it too, so a long poll on a dead member ends as soon as a keep-alive times out.
+ * endpoint dead, the others abandon it too, so a long poll on a dead member ends as soon as another member has answered a keep-alive.
  */
 export class EndpointCaller {
   private readonly endpoints: readonly string[];
   private readonly send: typeof fetch;
+  private readonly slots = new RequestSlots(maxRequests);
   private current = 0;
-  /** The result of the last completed attempt: a final response, no response, or a retryable error. */
-  private last: 'answer' | 'silence' | LockClientError = 'silence';
+  private answerMs = 0;
+  private hasAnswer = false;
+  /** What each endpoint has done since the last final response. */
+  private readonly failures = new Map<string, string | LockClientError>();
   /** For each endpoint, the functions that cancel its in-flight attempts. */
   private readonly running = new Map<string, Set<() => void>>();
 
   constructor(endpoints: readonly string[], send: typeof fetch) {
-    this.endpoints = endpoints;
+    this.endpoints = [...new Set(endpoints)];
     this.send = send;
   }
 
@@ -51,50 +57,43 @@ export class EndpointCaller {
     return this.endpoints[this.current] ?? '';
   }
 
-  /** Describes why the last attempt failed, for error messages. Undefined if it got a final response. */
+  /** The time after which an endpoint that has not answered counts as silent. */
+  get silenceMs(): number {
+    return Math.max(minSilenceMs, 2 * this.answerMs);
+  }
+
+  /** Says which endpoints were asked in vain, and what each did, for error messages. Undefined if the last attempt got a final response. */
   get lastFailure(): string | undefined {
-    if (this.last === 'answer') return undefined;
-    if (this.last !== 'silence') return `no member could serve the request: ${this.last.message}`;
+    if (this.hasAnswer && this.failures.size === 0) return undefined;
+    const all = this.failures.size === 0 ? [[this.endpoint, 'no answer yet'] as const] : [...this.failures];
+    const list = all.map(([endpoint, what]) => `${endpoint} (${typeof what === 'string' ? what : what.message})`).join(', ');
+    if (all.some(([, what]) => typeof what !== 'string')) return `no member could serve the request: ${list}.`;
     // Browsers hide answers from a page whose origin the service does not allow.
     const { origin } = globalThis as { readonly origin?: string };
-    const allowed = origin === undefined ? '' : `, with --cors ${origin}`;
-    return `no server answered at ${this.endpoints.join(', ')}. Is the lock service running there${allowed}?`;
+    return `no server answered at ${list}. Is the lock service running there${origin === undefined ? '' : `, with --cors ${origin}`}?`;
   }
 
   /**
-   * Makes a call, retrying with exponential backoff, so the request must be idempotent. Rejects with a `LockClientError` or with
-   * the signal's reason.
+   * Makes a call, which must be idempotent: it is repeated with exponential backoff, and goes to a further endpoint while one is silent.
+   * Rejects with a `LockClientError` or with the signal's reason.
    */
-  async call(plan: CallPlan): Promise<CallResponse> {
-    let last: LockClientError | undefined;
-    let unknown = false;
-    for (let attempt = 0; ; attempt++) {
-      if (attempt > 0 && attempt % this.endpoints.length === 0) {
-        const backoffMs = Math.min(maxBackoffMs, initialBackoffMs * 2 ** (attempt / this.endpoints.length));
-        await sleep(backoffMs * (0.5 + Math.random() / 2), plan.signal, plan);
-      }
-      plan.signal.throwIfAborted();
-      if (attempt > 0 && monotonicMs() >= plan.untilMs()) throw this.unavailableError(last, unknown);
-      const { endpoint } = this;
-      const answer = await this.attempt(endpoint, plan);
-      plan.signal.throwIfAborted();
-      if (answer === undefined || retryableStatuses.has(answer.status)) {
-        last = answer === undefined ? undefined : errorOf(answer);
-        this.last = last ?? 'silence';
-      } else {
-        this.last = 'answer';
-        if (answer.status < 400) return answer;
-        throw unknown ? withUnknownOutcome(errorOf(answer)) : errorOf(answer);
-      }
-      unknown ||= last === undefined || last.outcome === 'unknown';
-      this.leave(endpoint);
-    }
+  call(plan: CallPlan): Promise<CallResponse> {
+    return plan.background === true ? this.repeat(plan) : this.slots.run(plan.signal, () => this.repeat(plan));
+  }
+
+  /** Makes one attempt at the current endpoint, and returns undefined unless it succeeds. */
+  async poll(plan: RequestPlan): Promise<CallResponse | undefined> {
+    const answer = await this.attempt(this.endpoint, plan);
+    plan.signal.throwIfAborted();
+    return answer !== undefined && answer.status < 400 ? answer : undefined;
   }
 
   /** Marks an endpoint as failed: cancels its in-flight attempts and moves on to the next endpoint. */
   lost(endpoint: string): void {
+    const all = this.running.get(endpoint) ?? [];
+    this.running.delete(endpoint);
     this.leave(endpoint);
-    for (const cancel of this.running.get(endpoint) ?? []) cancel();
+    for (const cancel of all) cancel();
   }
 
   /** Registers a function that cancels a request if its endpoint turns out to be dead. Returns a function that removes it. */
@@ -109,21 +108,88 @@ export class EndpointCaller {
     if (endpoint === this.endpoint) this.current = (this.current + 1) % this.endpoints.length;
   }
 
-  private unavailableError(last: LockClientError | undefined, unknown: boolean): LockClientError {
+  private async repeat(plan: CallPlan): Promise<CallResponse> {
+    let unknown = false;
+    for (let round = 0; ; round++) {
+      const backoffMs = round === 0 ? 0 : Math.min(maxBackoffMs, initialBackoffMs * 2 ** round);
+      if (round > 0) await sleep(backoffMs * (0.5 + Math.random() / 2), plan.signal, plan);
+      plan.signal.throwIfAborted();
+      if (round > 0 && monotonicMs() >= plan.untilMs()) throw this.unavailableError(unknown);
+      const { answer, isInDoubt } = await this.round(plan);
+      plan.signal.throwIfAborted();
+      unknown ||= isInDoubt;
+      if (answer !== undefined && answer.status < 400) return answer;
+      if (answer !== undefined) throw unknown ? withUnknownOutcome(errorOf(answer)) : errorOf(answer);
+    }
+  }
+
+  /** Asks each endpoint once, until one gives a final response. `isInDoubt` says whether another attempt may have taken effect. */
+  private async round(plan: CallPlan): Promise<{ readonly answer: CallResponse | undefined; readonly isInDoubt: boolean }> {
+    const scope = linked([plan.signal]);
+    const [unasked, open] = [new Set(this.endpoints), new Map<string, Promise<readonly [string, CallResponse | undefined]>>()];
+    let isInDoubt = false;
+    try {
+      while (!plan.signal.aborted) {
+        const isLate = unasked.size < this.endpoints.length && monotonicMs() >= plan.untilMs();
+        const next = isLate
+          ? undefined
+          : [...this.endpoints.slice(this.current), ...this.endpoints].find((one) => unasked.has(one));
+        if (next !== undefined && unasked.delete(next))
+          open.set(
+            next,
+            this.attempt(next, { ...plan, signal: scope.signal }).then((answer) => [next, answer] as const),
+          );
+        if (open.size === 0) break;
+        const [endpoint, answer] = (await firstWithin([...open.values()], next === undefined ? undefined : this.silenceMs)) ?? [];
+        if (endpoint === undefined) {
+          for (const silent of open.keys()) this.failures.set(silent, 'no answer yet');
+          continue;
+        }
+        open.delete(endpoint);
+        if (answer !== undefined && !retryableStatuses.has(answer.status)) {
+          this.answered(endpoint, answer, open.has(this.endpoint));
+          return { answer, isInDoubt: isInDoubt || open.size > 0 };
+        }
+        isInDoubt ||= answer === undefined || errorOf(answer).outcome === 'unknown';
+        if (answer !== undefined) this.failures.set(endpoint, errorOf(answer));
+        this.leave(endpoint);
+      }
+      return { answer: undefined, isInDoubt };
+    } finally {
+      scope.abort(abandoned);
+      scope.unlink();
+    }
+  }
+
+  /** Later calls go to an endpoint that has overtaken the current one. */
+  private answered(endpoint: string, { sentMs }: CallResponse, hasOvertaken: boolean): void {
+    [this.hasAnswer, this.answerMs] = [true, monotonicMs() - sentMs];
+    this.failures.clear();
+    if (!hasOvertaken) return;
+    const overtaken = this.endpoint;
+    this.current = this.endpoints.indexOf(endpoint);
+    this.lost(overtaken);
+  }
+
+  private unavailableError(unknown: boolean): LockClientError {
     const text = `${this.lastFailure ?? 'no endpoint answered in time.'} Check the endpoints, and try again.`;
-    const options = last === undefined ? undefined : { cause: last };
-    return new LockClientError('E_UNAVAILABLE', text, unknown ? 'unknown' : 'not-applied', options);
+    const cause = [...this.failures.values()].findLast((what) => typeof what !== 'string');
+    return new LockClientError('E_UNAVAILABLE', text, unknown ? 'unknown' : 'not-applied', cause && { cause });
   }
 
   /** Makes one attempt. Returns undefined if no member responded, in which case the request may or may not have arrived. */
   private async attempt(
     endpoint: string,
-    { method, path, body, signal, attemptMs }: CallPlan,
+    { method, path, body, signal, attemptMs }: RequestPlan,
   ): Promise<CallResponse | undefined> {
     const controller = new AbortController();
-    const cancel = (): void => controller.abort();
+    const cancel = (): void => controller.abort(abandoned);
+    const fail = (what: string): void => {
+      this.failures.set(endpoint, what);
+      this.lost(endpoint);
+    };
     const unwatch = this.watch(endpoint, cancel);
-    const timer = setTimeout(cancel, attemptMs);
+    const timer = setTimeout(fail, attemptMs, `no answer within ${Math.round(attemptMs)} ms`);
     const forget = onAbort(signal, cancel);
     const sentMs = monotonicMs();
     try {
@@ -131,44 +197,26 @@ export class EndpointCaller {
       const response = await this.send(`${endpoint}${path}`, { method, ...content, signal: controller.signal });
       const answer = objectOf(await response.text());
       // A success status without a JSON body comes from a proxy, and does not show that a member handled the request.
-      if (answer === undefined && response.status < 400) return undefined;
-      return { status: response.status, body: answer ?? {}, sentMs };
-    } catch {
-      unwatch();
-      if (!signal.aborted) this.lost(endpoint);
-      return undefined;
+      if (answer !== undefined || response.status >= 400) return { status: response.status, body: answer ?? {}, sentMs };
+      this.failures.set(endpoint, `HTTP status ${response.status} without JSON`);
+    } catch (error) {
+      // An attempt that was cancelled says nothing about its endpoint, so the loss of a member is handled only once.
+      const { message, cause } = Object(error) as { readonly message?: string; readonly cause?: { readonly code?: string } };
+      if (!controller.signal.aborted) fail(cause?.code ?? message ?? 'the connection failed');
     } finally {
       unwatch();
       clearTimeout(timer);
       forget();
     }
-  }
-}
-
-function objectOf(text: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : undefined;
-  } catch {
     return undefined;
   }
 }
 
-/** Returns the same error with the outcome `unknown`, because an earlier attempt may still arrive and succeed. */
-function withUnknownOutcome(refusal: LockClientError): LockClientError {
-  return new LockClientError(refusal.code, refusal.message, 'unknown', { cause: refusal });
-}
-
-/** Parses the error in the body of a response. */
-export function refusalOf(status: number, text: string): LockClientError {
-  return errorOf({ status, body: objectOf(text) ?? {}, sentMs: 0 });
-}
-
-function errorOf({ status, body }: CallResponse): LockClientError {
-  const { code, message, outcome } = body;
-  const known = typeof code === 'string' && typeof message === 'string';
-  // The body is not an error of the lock service; it may be a proxy's error page.
-  if (!known)
-    return new LockClientError('E_UNAVAILABLE', `the endpoint responded with HTTP status ${status}. Try again.`, 'unknown');
-  return new LockClientError(code, message, outcome === 'not-applied' ? 'not-applied' : 'unknown');
+/** Resolves with the first result, or with undefined after `ms`. */
+function firstWithin<T>(promises: readonly Promise<T>[], ms: number | undefined): Promise<T | undefined> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const silence = new Promise<undefined>((resolve) => {
+    if (ms !== undefined) timer = setBackgroundTimeout(() => resolve(undefined), ms);
+  });
+  return Promise.race([...promises, silence]).finally(() => clearTimeout(timer));
 }

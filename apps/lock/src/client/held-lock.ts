@@ -98,16 +98,42 @@ export class ClientLock implements HeldLock {
     }
   }
 
+  /** Asks whether an administrator has left this grant alone. Without an answer, that is assumed for as long as the session lasts. */
+  async isValid(): Promise<boolean> {
+    return (await this.ask(`check?token=${this.token}`))['valid'] !== false && this.parts.session.check();
+  }
+
+  /** Asks how many requests wait for the lock. Without an answer, none is assumed. */
+  async waiting(): Promise<number> {
+    return Number((await this.ask(''))['waiting'] ?? 0);
+  }
+
+  private async ask(action: string): Promise<Readonly<Record<string, unknown>>> {
+    const { caller, kind, name, session } = this.parts;
+    const path = action === '' ? `${pathOf(kind, name, '').slice(0, -1)}?limit=1` : pathOf(kind, name, action);
+    const plan = {
+      method: 'GET',
+      path,
+      signal: session.signal,
+      attemptMs: responseTimeoutMs,
+      untilMs: () => session.deadlineMs,
+    } as const;
+    return (await caller.call(plan).catch(() => undefined))?.body ?? {};
+  }
+
   private async releaseOnce(): Promise<boolean> {
     const { kind, session, request } = this.parts;
     if (!session.check()) return false;
     // Abort the signal first, so that work under the lock stops before another client can acquire it.
-    this.controller.abort(new LockClientError('E_RELEASED', 'the lock was released.', 'not-applied'));
+    this.controller.abort(releasedError());
+    this.parts.ticket?.ends();
     try {
       await this.call(kind === 'elections' ? 'resign' : 'release', { request });
       return true;
     } catch (error) {
       if (session.signal.aborted) return false;
+      // An earlier attempt may have released the lock, and the service remembers only a session's last few releases.
+      if (error instanceof LockClientError && error.code === 'E_NOT_HELD' && error.outcome === 'unknown') return true;
       if (error instanceof LockClientError && lossCodes.has(error.code)) return false;
       throw error;
     } finally {
@@ -125,6 +151,10 @@ export class ClientLock implements HeldLock {
     this.allowExit();
     this.parts.ticket?.leave();
   }
+}
+
+export function releasedError(): LockClientError {
+  return new LockClientError('E_RELEASED', 'the lock was released.', 'not-applied');
 }
 
 /**

@@ -6,9 +6,10 @@
 
 // For users.
 export { lockClient } from './lock-client.ts';
-export type { Leadership, LockClient, TokenCheck } from './lock-client.ts';
+export type { Leadership, LockClient, LockServiceClient, TokenCheck } from './lock-client.ts';
 export type { Leader } from './election-stream.ts';
 export type { HeldLock } from './held-lock.ts';
+export type { LockGrant } from './with-lock.ts';
 export { LockClientError } from './lock-client-error.ts';
 export type {
   AcquireOptions,

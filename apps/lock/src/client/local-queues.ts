@@ -1,99 +1,184 @@
+import type { HeldLock } from './held-lock.ts';
 import { LockClientError } from './lock-client-error.ts';
+import type { SharedHold } from './shared-hold.ts';
 import { onAbort } from './timers.ts';
 
-/** A caller's position in this client's local queue for a lock name. */
+/** The turn of the one caller that may have a request for a name at the service. */
 export interface QueueTicket {
-  /** Must be called when the lock is granted, so that readers queued behind this caller can proceed. */
-  granted(): void;
-  /** Must be called when the lock is no longer held, or was not granted. */
+  /** Called when the request waits at the service or holds the lock, so that tries fail. Readers may join `hold`. */
+  blocks(hold?: SharedHold): void;
+  /** Called when the request is being released or cancelled, so that tries wait for the result. */
+  ends(): void;
+  /** Gives the turn to the next caller. */
   leave(): void;
 }
 
-interface QueueEntry {
-  readonly shared: boolean;
-  granted: boolean;
-  enter: () => void;
-}
-
-interface LocalQueue {
-  readonly active: Set<QueueEntry>;
-  readonly queue: QueueEntry[];
+/** A reader's part in the hold of an earlier reader. */
+export interface Joined {
+  readonly hold: SharedHold;
+  readonly lock: HeldLock;
 }
 
 /** How a caller wants to join a local queue. */
 export interface JoinOptions {
-  readonly shared: boolean;
-  /** If true, the caller is rejected instead of waiting. */
+  readonly joinsReaders: boolean;
+  /** If true, the caller is rejected instead of waiting for a holder. */
   readonly tryOnly: boolean;
   readonly signal: AbortSignal;
 }
 
+interface Waiter {
+  readonly joinsReaders: boolean;
+  readonly enter: (entry: QueueTicket | Joined) => void;
+  readonly refuse: (error: Error) => void;
+}
+
+interface Turn {
+  isBlocking: boolean;
+  hold: SharedHold | undefined;
+  /** Whether the service is being asked for other clients' requests, or has just shown some. */
+  others: 'unknown' | 'asking' | 'waiting';
+  patienceMs: number;
+  askAgain?: ReturnType<typeof setTimeout> | undefined;
+  admitAll?: ReturnType<typeof setTimeout> | undefined;
+}
+
 /**
- * Serializes the callers of one client that want the same lock. The service identifies holders by session, so it would treat a
- * second request from this client as a re-entrant acquire. Callers therefore queue here in FIFO order, and only the first sends a
- * request; readers may hold the lock together.
+ * A reader that is held back may be the very task that holds the lock. It is admitted after this time, which then doubles, so that long
+ * readers cannot starve a writer either.
+ */
+const firstPatienceMs = 4000;
+/** Another client's writer may give up. */
+const askAgainMs = 250;
+
+/**
+ * Orders the callers of one client by name. The service identifies holders by session, so it would take a second request for a re-entrant
+ * acquire, and concurrent requests would arrive in any order. Therefore only the first caller has a request at the service.
  */
 export class LocalQueues {
   private readonly queues = new Map<string, LocalQueue>();
 
-  /** Resolves when the caller may send its request. Rejects with `E_LOCK_HELD` or with the signal's reason. */
-  enter(name: string, { shared, tryOnly, signal }: JoinOptions): Promise<QueueTicket> {
-    const local = this.queues.get(name) ?? { active: new Set(), queue: [] };
-    this.queues.set(name, local);
-    const ticket: QueueEntry = { shared, granted: false, enter: () => undefined };
-    const handle: QueueTicket = {
-      granted: () => {
-        ticket.granted = true;
-        this.admit(name, local);
-      },
-      leave: () => {
-        local.active.delete(ticket);
-        this.admit(name, local);
-      },
-    };
-    if (local.queue.length === 0 && mayEnter(local, ticket)) {
-      local.active.add(ticket);
-      return Promise.resolve(handle);
-    }
-    if (tryOnly) {
-      return Promise.reject(
-        new LockClientError(
-          'E_LOCK_HELD',
-          'another caller of this client holds the lock or is waiting for it. Try again later.',
-          'not-applied',
-        ),
-      );
-    }
-    return new Promise((resolve, reject) => {
-      const abort = (): void => {
-        local.queue.splice(local.queue.indexOf(ticket), 1);
-        this.admit(name, local);
-        reject(signal.reason as Error);
-      };
-      ticket.enter = () => {
-        forget();
-        resolve(handle);
-      };
-      local.queue.push(ticket);
-      const forget = onAbort(signal, abort);
-    });
-  }
-
-  private admit(name: string, local: LocalQueue): void {
-    for (let first = local.queue[0]; first !== undefined && mayEnter(local, first); first = local.queue[0]) {
-      local.queue.shift();
-      local.active.add(first);
-      first.enter();
-    }
-    if (local.active.size === 0 && local.queue.length === 0 && this.queues.get(name) === local) this.queues.delete(name);
+  /** Resolves when the caller may send its request, or has joined other readers. Rejects with `E_LOCK_HELD` or with the signal's reason. */
+  enter(key: string, options: JoinOptions): Promise<QueueTicket | Joined> {
+    const queue = this.queues.get(key) ?? new LocalQueue(() => this.queues.delete(key));
+    this.queues.set(key, queue);
+    return queue.enter(options);
   }
 }
 
-/**
- * A reader may proceed only if all callers ahead of it are readers that already hold the lock, because the service accepts only
- * one waiting request per session and name.
- */
-function mayEnter({ active }: LocalQueue, { shared }: QueueEntry): boolean {
-  for (const ticket of active) if (!shared || !ticket.shared || !ticket.granted) return false;
-  return true;
+class LocalQueue {
+  private readonly onEmpty: () => void;
+  private readonly waiters = new Set<Waiter>();
+  private readonly readers = new Set<Waiter>();
+  private readonly tries = new Set<Waiter>();
+  private turn: Turn | undefined;
+
+  constructor(onEmpty: () => void) {
+    this.onEmpty = onEmpty;
+  }
+
+  private get first(): Waiter | undefined {
+    return this.waiters.values().next().value;
+  }
+
+  enter({ joinsReaders, tryOnly, signal }: JoinOptions): Promise<QueueTicket | Joined> {
+    return new Promise((resolve, reject) => {
+      const remove = (): void => {
+        for (const set of [this.waiters, this.readers, this.tries]) set.delete(waiter);
+        forget();
+      };
+      const waiter: Waiter = {
+        joinsReaders,
+        enter: (entry) => (remove(), resolve(entry)),
+        refuse: (error) => (remove(), reject(error)),
+      };
+      const forget = onAbort(signal, () => {
+        waiter.refuse(signal.reason as Error);
+        this.advance();
+      });
+      this.waiters.add(waiter);
+      if (joinsReaders) this.readers.add(waiter);
+      if (tryOnly) this.tries.add(waiter);
+      this.advance();
+    });
+  }
+
+  private advance(): void {
+    const { turn, first } = this;
+    if (turn === undefined) return first === undefined ? this.onEmpty() : first.enter(this.nextTicket());
+    const hold = turn.isBlocking && this.readers.size > 0 ? turn.hold : undefined;
+    if (hold === undefined) stopTimers(turn);
+    else turn.admitAll ??= setTimeout(() => this.admitAll(turn, hold), turn.patienceMs);
+    if (hold !== undefined && first?.joinsReaders === true && turn.others !== 'waiting') return void this.ask(turn, hold);
+    if (turn.isBlocking) for (const waiter of this.tries) waiter.refuse(heldError());
+    if (this.readers.size === 0) stopTimers(turn);
+  }
+
+  private nextTicket(): QueueTicket {
+    const turn: Turn = { isBlocking: false, hold: undefined, others: 'unknown', patienceMs: firstPatienceMs };
+    this.turn = turn;
+    const change = (run: () => void): void => {
+      if (this.turn !== turn) return;
+      run();
+      this.advance();
+    };
+    return {
+      blocks: (hold) =>
+        change(() => {
+          [turn.isBlocking, turn.hold] = [true, hold];
+          if (hold !== undefined) this.admitFirstReaders(hold);
+        }),
+      ends: () => change(() => (turn.isBlocking = false)),
+      leave: () => change(() => this.end(turn)),
+    };
+  }
+
+  private end(turn: Turn): void {
+    stopTimers(turn);
+    this.turn = undefined;
+  }
+
+  /** The service would let a reader re-enter its session's hold past any writer, so the client looks at the service's queue first. */
+  private async ask(turn: Turn, hold: SharedHold): Promise<void> {
+    if (turn.others === 'asking') return;
+    turn.others = 'asking';
+    const state = await hold.look();
+    turn.others = 'unknown';
+    if (this.turn !== turn || !turn.isBlocking) return;
+    if (state === 'lost') this.end(turn);
+    else if (state === 'open') this.admitFirstReaders(hold);
+    else {
+      turn.others = 'waiting';
+      turn.askAgain = setTimeout(() => ((turn.others = 'unknown'), this.advance()), askAgainMs);
+    }
+    this.advance();
+  }
+
+  private admitFirstReaders(hold: SharedHold): void {
+    for (const waiter of this.waiters) {
+      if (!waiter.joinsReaders) return;
+      waiter.enter({ hold, lock: hold.join() });
+    }
+  }
+
+  private admitAll(turn: Turn, hold: SharedHold): void {
+    [turn.admitAll, turn.patienceMs] = [undefined, 2 * turn.patienceMs];
+    for (const waiter of this.readers) waiter.enter({ hold, lock: hold.join() });
+    this.advance();
+  }
+}
+
+function stopTimers(turn: Turn): void {
+  clearTimeout(turn.askAgain);
+  clearTimeout(turn.admitAll);
+  turn.admitAll = undefined;
+  if (turn.others === 'waiting') turn.others = 'unknown';
+}
+
+function heldError(): LockClientError {
+  return new LockClientError(
+    'E_LOCK_HELD',
+    'another caller holds the lock or is waiting for it. Try again later.',
+    'not-applied',
+  );
 }

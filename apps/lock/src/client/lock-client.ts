@@ -1,5 +1,6 @@
 import { acquireLock, type AcquireRequest } from './acquisition.ts';
 import { responseTimeoutMs, pathOf, type ResourceKind } from './api-path.ts';
+import { type Call, nameOf, warnOfOptions } from './arguments.ts';
 import { observeLeaders, type Leader } from './election-stream.ts';
 import { EndpointCaller } from './endpoint-caller.ts';
 import type { ClientLock, HeldLock } from './held-lock.ts';
@@ -16,6 +17,7 @@ import {
 import { linked, monotonicMs } from './timers.ts';
 import { SessionManager } from './session-manager.ts';
 import { TaskSet } from './task-set.ts';
+import { type LockGrant, runWithLocks } from './with-lock.ts';
 
 /** The leadership of an election: a lock whose holder publishes a value to observers. */
 export interface Leadership extends Omit<HeldLock, 'release'> {
@@ -73,6 +75,20 @@ export interface LockClient {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
+/** The client that {@link lockClient} returns. */
+export interface LockServiceClient extends LockClient {
+  /**
+   * Acquires one lock or several, runs `task`, and releases them in every case. Several names are taken in an order that cannot deadlock,
+   * within one `timeoutMs`. Resolves with the task's result. Rejects as `acquire` does, with what the task threw, or with `E_LOCK_LOST` if a
+   * lock was lost meanwhile.
+   */
+  withLock<T>(
+    name: string | readonly string[],
+    options: AcquireOptions,
+    task: (grant: LockGrant) => T | PromiseLike<T>,
+  ): Promise<T>;
+}
+
 /**
  * Creates a client, which sends nothing before its first call. Throws a `RangeError` with the code `E_OPTIONS` if the options are
  * invalid.
@@ -80,20 +96,15 @@ export interface LockClient {
  * @example
  * ```ts
  * const client = lockClient({ endpoints: ['http://127.0.0.1:2281'] });
- * const lock = await client.acquire('nightly-report');
- * try {
- *   console.log(`holding the lock with fencing token ${lock.token}`);
- * } finally {
- *   await lock.release();
- * }
+ * await client.withLock('nightly-report', {}, ({ token }) => console.log(`holding the lock with fencing token ${token}`));
  * await client.close();
  * ```
  */
-export function lockClient(options: LockClientOptions): LockClient {
+export function lockClient(options: LockClientOptions): LockServiceClient {
   return new FetchLockClient(resolveOptions(options));
 }
 
-class FetchLockClient implements LockClient {
+class FetchLockClient implements LockServiceClient {
   private readonly options: ResolvedOptions;
   private readonly caller: EndpointCaller;
   private readonly tasks = new TaskSet();
@@ -107,47 +118,33 @@ class FetchLockClient implements LockClient {
     this.sessions = new SessionManager(options, this.caller, this.tasks);
   }
 
-  acquire(name: string, options: AcquireOptions = {}): Promise<HeldLock> {
+  async acquire(given: string, options: AcquireOptions = {}): Promise<HeldLock> {
     const { mode = 'exclusive', permits, lockDelayMs = 0, metadata = '', tryOnly = false } = options;
-    const body = { mode, ...(permits === undefined ? {} : { permits }), wait: !tryOnly, delayMs: lockDelayMs, metadata };
-    return this.hold({
-      ...waitOf(options),
-      kind: 'locks',
-      name,
-      shared: mode === 'shared',
-      queuesLocally: mode !== 'permit',
-      tryOnly,
-      body,
-    });
+    const body = { mode, ...(permits === undefined ? {} : { permits }), delayMs: lockDelayMs, metadata };
+    const how = { kind: 'locks', joinsReaders: mode === 'shared', isSeparate: mode === 'permit', tryOnly, body } as const;
+    return this.hold({ ...wishOf('acquire', given, options), ...how });
   }
 
-  acquireNodeLock(path: string, options: NodeLockOptions = {}): Promise<HeldLock> {
+  withLock<T>(
+    name: string | readonly string[],
+    options: AcquireOptions,
+    task: (grant: LockGrant) => T | PromiseLike<T>,
+  ): Promise<T> {
+    return runWithLocks((one, own) => this.acquire(one, own), name, options, task);
+  }
+
+  async acquireNodeLock(path: string, options: NodeLockOptions = {}): Promise<HeldLock> {
     const { mode = 'exclusive', metadata = '', tryOnly = false } = options;
-    const body = { mode, wait: !tryOnly, metadata };
-    return this.hold({
-      ...waitOf(options),
-      kind: 'node-locks',
-      name: path,
-      shared: mode === 'shared',
-      queuesLocally: false,
-      tryOnly,
-      body,
-    });
+    const how = { kind: 'node-locks', joinsReaders: false, isSeparate: true, tryOnly, body: { mode, metadata } } as const;
+    return this.hold({ ...wishOf('acquireNodeLock', path, options), ...how });
   }
 
-  async campaign(name: string, options: CampaignOptions = {}): Promise<Leadership> {
+  async campaign(given: string, options: CampaignOptions = {}): Promise<Leadership> {
     const body = { value: options.value ?? '', delayMs: options.lockDelayMs ?? 0 };
-    const lock = await this.hold({
-      ...waitOf(options),
-      kind: 'elections',
-      name,
-      shared: false,
-      queuesLocally: true,
-      tryOnly: false,
-      body,
-    });
+    const how = { kind: 'elections', joinsReaders: false, isSeparate: false, tryOnly: false, body } as const;
+    const lock = (await this.hold({ ...wishOf('campaign', given, options), ...how })) as ClientLock;
     return {
-      name,
+      name: lock.name,
       token: lock.token,
       signal: lock.signal,
       remainingMs: () => lock.remainingMs(),
@@ -157,7 +154,8 @@ class FetchLockClient implements LockClient {
     };
   }
 
-  async *observe(name: string, options: ObserveOptions = {}): AsyncGenerator<Leader | undefined> {
+  async *observe(given: string, options: ObserveOptions = {}): AsyncGenerator<Leader | undefined> {
+    const { name } = wishOf('observe', given, options);
     pathOf('elections', name, 'observe');
     const scope = linked([options.signal, this.sessions.signal]);
     try {
@@ -175,7 +173,8 @@ class FetchLockClient implements LockClient {
     return this.checkAt('node-locks', path, token);
   }
 
-  private async checkAt(kind: ResourceKind, name: string, token: number): Promise<TokenCheck> {
+  private async checkAt(kind: ResourceKind, given: string, token: number): Promise<TokenCheck> {
+    const name = nameOf('check', given);
     const untilMs = monotonicMs() + responseTimeoutMs;
     const { body } = await this.caller.call({
       method: 'GET',
@@ -196,14 +195,16 @@ class FetchLockClient implements LockClient {
     return this.close();
   }
 
-  private hold(wanted: AcquireRequest): Promise<ClientLock> {
+  private hold(wanted: AcquireRequest): Promise<HeldLock> {
     return acquireLock({ caller: this.caller, sessions: this.sessions, queues: this.queues, tasks: this.tasks }, wanted);
   }
 }
 
-function waitOf({
-  timeoutMs = Infinity,
-  signal,
-}: Pick<AcquireOptions, 'timeoutMs' | 'signal'>): Pick<AcquireRequest, 'timeoutMs' | 'signal'> {
-  return { timeoutMs, signal };
+function wishOf(
+  call: Call,
+  name: unknown,
+  options: Pick<AcquireOptions, 'timeoutMs' | 'signal'>,
+): Pick<AcquireRequest, 'name' | 'timeoutMs' | 'signal'> {
+  warnOfOptions(call, options);
+  return { name: nameOf(call, name), timeoutMs: options.timeoutMs, signal: options.signal };
 }

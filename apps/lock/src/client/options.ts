@@ -41,9 +41,9 @@ export interface AcquireOptions {
   readonly mode?: 'exclusive' | 'shared' | 'permit';
   /** The total number of the semaphore's permits, which must be the same for every client; only with `permit`. */
   readonly permits?: number;
-  /** The time in milliseconds after which the call rejects with `E_TIMEOUT`. Default: it waits without a limit. */
+  /** The time in milliseconds after which the call rejects with `E_TIMEOUT`. With 0 it takes only a free lock. Default: no limit. */
   readonly timeoutMs?: number;
-  /** If true, the call rejects with `E_LOCK_HELD` instead of waiting. Default false. */
+  /** If true, the call rejects with `E_LOCK_HELD` instead of waiting, or after 10 s without a server with `E_UNAVAILABLE`. Default false. */
   readonly tryOnly?: boolean;
   /**
    * The lock delay in milliseconds: for this long after the holder's session expires, no other client gets the lock. It protects

@@ -134,12 +134,12 @@ describe("the holder's own deadline", () => {
   test('a grant that was in flight during a process pause is discarded, and a new session acquires again', async () => {
     const client = newClient({ ttlMs: 1000 });
     network.onAnswer = (path) => {
-      if (path.endsWith('acquire')) clock.stall(1100);
+      if (path.endsWith('acquire') && !events.includes('expired')) clock.stall(1100);
     };
     const acquired = client.acquire('x');
     await until(() => events.includes('expired'));
     network.onAnswer = () => undefined;
-    await until(() => listeners.cluster.count('acquire') === 2);
+    await until(() => listeners.cluster.count('acquire') >= 2);
     // For the members the first session holds the lock until they end it.
     expect(await waiters('x')).toBe(1);
     const opened = listeners.cluster.kinds.indexOf('open-session') + 1;
@@ -180,7 +180,7 @@ describe('an acquire', () => {
     network.delivery = (origin) => (origin === first ? 'silent' : 'pass');
     await until(() => listeners.listeners[1]?.listener.waiting().waits === 1);
     // The request was cancelled and did not just time out.
-    const poll = network.sent.find(({ origin, path }) => origin === first && path.endsWith('acquire'));
+    const poll = network.sent.findLast(({ origin, path }) => origin === first && path.endsWith('acquire'));
     expect(poll).toMatchObject({ status: undefined });
     expect(await holder.release()).toBe(true);
     expect((await waiting).token).toBeGreaterThan(holder.token);

@@ -66,8 +66,8 @@ describe('an acquire that times out', () => {
   test('says that no server answered if none did', async () => {
     const [url = ''] = listeners.urls;
     await listeners.close();
-    const text = `E_TIMEOUT: no server answered at ${url}. Is the lock service running there?`;
-    expect(await messageOf(newClient({ endpoints: [url] }))).toBe(text);
+    const text = `E_TIMEOUT: no server answered at ${url} (no answer yet). Is the lock service running there?`;
+    expect(await messageOf(newClient({ endpoints: [url] }))).toBe(text.replace('no answer yet', 'ECONNREFUSED'));
     network.delivery = () => 'silent';
     expect(await messageOf(newClient({ endpoints: [url] }))).toBe(text);
     // In a page, browsers hide answers from origins that the service does not allow.
@@ -78,7 +78,9 @@ describe('an acquire that times out', () => {
 
   test('says why no member could serve it', async () => {
     for (const { member } of listeners.listeners) member.failure = noLeader();
-    expect(await messageOf(newClient())).toMatch(/^E_TIMEOUT: no member could serve the request: E_NO_LEADER: /u);
+    expect(await messageOf(newClient())).toMatch(
+      /^E_TIMEOUT: no member could serve the request: http\S+ \(E_NO_LEADER: .*\), http/u,
+    );
   });
 
   test('says that the lock was not free if the members answered', async () => {

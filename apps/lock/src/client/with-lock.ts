@@ -1,0 +1,73 @@
+import { optionProblems, strictNameOf } from './arguments.ts';
+import type { HeldLock } from './held-lock.ts';
+import { LockClientError } from './lock-client-error.ts';
+import type { AcquireOptions } from './options.ts';
+import { linked, monotonicMs } from './timers.ts';
+
+/** What `withLock` gives its task. */
+export interface LockGrant {
+  /** The fencing token. With several names it is the highest of `tokens`, which fences each of their resources. */
+  readonly token: number;
+  /** The token of each name, for `check`. */
+  readonly tokens: Readonly<Record<string, number>>;
+  /** Fires when a lock is lost, and after the task. */
+  readonly signal: AbortSignal;
+}
+
+type Acquire = (name: string, options: AcquireOptions) => Promise<HeldLock>;
+
+/** Implements `withLock`. */
+export async function runWithLocks<T>(
+  acquire: Acquire,
+  given: unknown,
+  options: AcquireOptions,
+  task: (grant: LockGrant) => T | PromiseLike<T>,
+): Promise<T> {
+  // All callers take their names in one order, so none can wait for a name while it holds a later one.
+  const names = [...new Set((Array.isArray(given) ? given : [given]).map((name) => strictNameOf('withLock', name)))].toSorted();
+  if (names.length === 0) throw new LockClientError('E_NAME', 'withLock got no name. Pass at least one.', 'not-applied');
+  const isWellFormed = typeof options === 'object' && options !== null && typeof task === 'function';
+  const [problem] = isWellFormed ? optionProblems('acquire', options) : ['other arguments than (name, options, task)'];
+  if (problem !== undefined) throw new LockClientError('E_OPTIONS', `withLock got ${problem}.`, 'not-applied');
+
+  const locks = await acquireAll(acquire, names, options);
+  const scope = linked(locks.map(({ signal }) => signal));
+  const tokens = Object.fromEntries(locks.map(({ name, token }) => [name, token]));
+  const run = async (): Promise<T> => task({ token: Math.max(...Object.values(tokens)), tokens, signal: scope.signal });
+  const [result] = await Promise.allSettled([run()]);
+  const lost = await releaseAll(locks).finally(() => scope.unlink());
+  if (lost === undefined && result.status === 'fulfilled') return result.value;
+  const cause: unknown = result.status === 'rejected' ? result.reason : lost?.signal.reason;
+  if (lost === undefined) throw cause;
+  const text = `the lock ${JSON.stringify(lost.name)} was lost before its release, so another holder may have run beside the task. Check the task's effects.`;
+  throw new LockClientError('E_LOCK_LOST', text, 'unknown', { cause });
+}
+
+/** Begins anew if a lock is lost while a later one is awaited, because taking it again would break the order. */
+async function acquireAll(acquire: Acquire, names: readonly string[], options: AcquireOptions): Promise<readonly HeldLock[]> {
+  const untilMs = monotonicMs() + (options.timeoutMs ?? Infinity);
+  for (;;) {
+    const locks: HeldLock[] = [];
+    const isIntact = (): boolean => locks.every((lock) => lock.remainingMs() > 0);
+    try {
+      for (const name of names) {
+        const scope = linked([options.signal, ...locks.map(({ signal }) => signal)]);
+        const limit = untilMs === Infinity ? {} : { timeoutMs: Math.max(0, untilMs - monotonicMs()) };
+        locks.push(await acquire(name, { ...options, ...limit, signal: scope.signal }).finally(() => scope.unlink()));
+      }
+      if (isIntact()) return locks;
+    } catch (error) {
+      if (isIntact() || options.signal?.aborted === true) {
+        await releaseAll(locks);
+        throw error;
+      }
+    }
+    await releaseAll(locks);
+  }
+}
+
+/** Returns a lock that was lost, if there is one. */
+async function releaseAll(locks: readonly HeldLock[]): Promise<HeldLock | undefined> {
+  const released = await Promise.all(locks.map((lock) => lock.release()));
+  return locks.find((_, i) => released[i] === false);
+}

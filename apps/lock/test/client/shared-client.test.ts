@@ -1,0 +1,246 @@
+import { describe, expect, test, vi } from 'vitest';
+import type { HeldLock } from '../../src/client/index.ts';
+import { ClientWorld, pause } from '../fixtures/client-world.ts';
+import { until } from '../fixtures/raw-http.ts';
+
+const world = new ClientWorld();
+const shared = { mode: 'shared' } as const;
+const codeOf = (call: Promise<unknown>): Promise<unknown> =>
+  call.then(
+    () => 'ok',
+    (error: { code: string }) => error.code,
+  );
+const times = <T>(count: number, call: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => call(i));
+const timed = async (call: Promise<unknown>): Promise<number> => {
+  const beganMs = performance.now();
+  await call;
+  return performance.now() - beganMs;
+};
+const forceRelease = (name: string) => world.post(`/v1/locks/${name}/force-release`, { by: 'test', reason: 'test' });
+
+describe('readers that share a client', () => {
+  test('hold a lock together in any number, also by tries, until the last one releases it', async () => {
+    const client = world.client();
+    const locks = await Promise.all(times(100, (i) => client.acquire('x', { ...shared, tryOnly: i % 2 === 1 })));
+    locks.push(await client.acquire('x', { ...shared, tryOnly: true }));
+    const last = locks.splice(50, 1)[0] as HeldLock;
+    expect(new Set(await Promise.all(locks.map((lock) => lock.release())))).toEqual(new Set([true]));
+    expect([locks[0]?.remainingMs(), locks[0]?.signal.aborted, last.signal.aborted]).toEqual([0, true, false]);
+    expect(await codeOf(world.client().acquire('x', { tryOnly: true }))).toBe('E_LOCK_HELD');
+    void last.release();
+    expect(await codeOf(client.acquire('x', { tryOnly: true }))).toBe('ok');
+  });
+
+  test.each([600, 9000])("that take %i ms each do not starve another client's writer", async (holdMs) => {
+    const client = world.client({ ttlMs: 60_000 });
+    const stop = new AbortController();
+    const readers = times(3, async (i) => {
+      await pause((i * holdMs) / 3);
+      while (!stop.signal.aborted) await client.withLock('x', shared, () => pause(holdMs));
+    });
+    await pause(holdMs);
+    await (await world.client().acquire('x', { timeoutMs: 4 * holdMs })).release().finally(() => stop.abort());
+    expect(await codeOf(Promise.all(readers))).toBe('ok');
+  });
+
+  test.each(['own', 'other'])('nest behind a writer of the %s client, after a pause', async (whose) => {
+    const client = world.client();
+    const outer = await client.acquire('x', shared);
+    const writer = (whose === 'own' ? client : world.client()).acquire('x');
+    await pause(100);
+    expect(await codeOf(client.acquire('x', { ...shared, tryOnly: true }))).toBe('E_LOCK_HELD');
+    expect(await timed(client.withLock('x', shared, () => undefined))).toBeCloseTo(4000, -3);
+    await outer.release();
+    expect((await writer).token).toBeGreaterThan(outer.token);
+  });
+
+  test('go on soon after the writer has given up', async () => {
+    const client = world.client();
+    await client.acquire('x', shared);
+    const writer = codeOf(world.client().acquire('x', { timeoutMs: 1000 }));
+    await pause(100);
+    expect(await timed(client.acquire('x', shared))).toBeCloseTo(1100, -3);
+    expect(await writer).toBe('E_TIMEOUT');
+  });
+
+  test('learn of a forced release, and later ones get a new grant with the longest lock delay', async () => {
+    const client = world.client();
+    const old = await Promise.all(times(2, () => client.acquire('x', shared)));
+    await forceRelease('x');
+    const [fresh] = await Promise.all([0, 700, 300].map((lockDelayMs) => client.acquire('x', { ...shared, lockDelayMs })));
+    expect(await Promise.all(old.map((lock) => lock.release()))).toEqual([false, false]);
+    const { holders } = (await (await fetch(`${world.listeners.urls[0]}/v1/locks/x`)).json()) as { holders: object[] };
+    expect(holders).toMatchObject([{ token: fresh?.token, delayMs: 700, count: 1 }]);
+  });
+});
+
+test('a name is used as a lock or as an election, also within a client', async () => {
+  const client = world.client();
+  await client.acquire('x');
+  expect(await codeOf(client.campaign('x', { timeoutMs: 1000 }))).toBe('E_LOCK_USE');
+});
+
+test('with no time to wait, a call takes what is free', async () => {
+  const [one, other, now] = [world.client(), world.client(), { timeoutMs: 0 }];
+  const calls = (client: typeof one) =>
+    [client.acquire('x', now), client.campaign('y', now), client.acquireNodeLock('/z', now)].map(codeOf);
+  expect(await Promise.all(calls(one))).toEqual(times(3, () => 'ok'));
+  expect(await Promise.all([...calls(one), ...calls(other)])).toEqual(times(6, () => 'E_TIMEOUT'));
+});
+
+test('names with one text are one lock, and doubtful arguments cause one warning each', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  const client = world.client();
+  const take = (name: unknown, more = {}) => codeOf(client.acquire(name as string, { tryOnly: true, ...more }));
+  for (const [first, second] of [
+    [42, '42'],
+    [{ toString: () => 'id' }, 'id'],
+    [
+      ['a', 'b'],
+      ['a', 'b'],
+    ],
+    [undefined, 'undefined'],
+    [{}, { a: 1 }],
+  ])
+    expect([await take(first), await take(second)]).toEqual(['ok', 'E_LOCK_HELD']);
+  expect([await take('t', { timeout: 5 }), await take(Symbol('s')), await take(Object.create(null))]).toEqual([
+    'ok',
+    'E_NAME',
+    'E_NAME',
+  ]);
+  const expected = ['joined by commas', 'the one name "undefined"', 'the one name "[object Object]"', '"timeout"'];
+  expect(warn.mock.calls.map(([text]) => text)).toEqual(expected.map((part) => expect.stringContaining(part)));
+  warn.mockRestore();
+});
+
+describe('a silent member', () => {
+  test('costs a new client a second, once', async () => {
+    world.set(0, 'frozen');
+    const client = world.client();
+    expect(await timed(client.acquire('x'))).toBeCloseTo(1000, -3);
+    expect(await timed(client.check('x', 1))).toBeLessThan(200);
+    expect(await timed(world.client().check('x', 1))).toBeCloseTo(1000, -3);
+    expect(await timed(world.client().observe('e')[Symbol.asyncIterator]().next())).toBeLessThan(2000);
+  });
+
+  test('is named with what the others did, and ends a try', async () => {
+    for (const member of [0, 1, 2]) world.set(member, member === 1 ? 'stopped' : 'frozen');
+    const [a, b, c] = world.listeners.urls;
+    const error = await world
+      .client()
+      .acquire('x', { tryOnly: true })
+      .catch((thrown: Error) => thrown);
+    expect(error).toMatchObject({ code: 'E_UNAVAILABLE' });
+    for (const part of [`${a} (no answer`, `${b} (the connection was re`, `${c} (no answer`])
+      expect(String(error)).toContain(part);
+  });
+
+  test('is not assumed on a slow link', async () => {
+    world.delayMs = 1500;
+    const client = world.client({ ttlMs: 60_000 });
+    await client.acquire('x');
+    world.sent.length = 0;
+    await client.withLock('y', {}, () => undefined);
+    expect(world.sent.map(({ member }) => member)).toEqual([0, 0]);
+  });
+});
+
+test('a failover costs one request for the waiters of a name, and a few cancellations for each name', async () => {
+  const [holder, client] = [world.client({ endpoints: world.listeners.urls.toReversed() }), world.client()];
+  const names = times(40, (i) => `n${i}`);
+  const pool = { mode: 'permit', permits: 1 } as const;
+  await Promise.all(names.map((name) => holder.acquire(name, pool)));
+  for (const name of times(400, (i) => names[i % 40] as string)) void codeOf(client.acquire(name, pool));
+  const waitsAt = (member: number) => world.listeners.listeners[member]?.listener.waiting().waits;
+  await pause(200);
+  const abort = vi.spyOn(AbortController.prototype, 'abort');
+  world.sent.length = 0;
+  world.set(0, 'stopped');
+  await until(() => waitsAt(1) === 40);
+  expect([world.sent.length <= 80, abort.mock.calls.length <= 200]).toEqual([true, true]);
+  abort.mockRestore();
+});
+
+test('thousands of calls have few requests in flight, and a renewal waits for none', async () => {
+  const client = world.client({ ttlMs: 3000 });
+  await client.acquire('x');
+  world.delayMs = 700;
+  world.sent.length = 0;
+  const stop = new AbortController();
+  for (let i = 0; i < 2000; i++) void codeOf(client.acquire(`n${i}`, { signal: stop.signal }));
+  await pause(100);
+  expect(world.sent).toHaveLength(256);
+  await pause(950);
+  expect(world.sent.filter(({ path }) => path.endsWith('keepalive'))).toHaveLength(1);
+  await client.close();
+});
+
+describe('withLock', () => {
+  test('returns the result or the error of its task, and releases', async () => {
+    const client = world.client();
+    const grant = await client.withLock('x', {}, async (given) => ({ ...given, ...(await client.check('x', given.token)) }));
+    expect(grant).toMatchObject({ valid: true, tokens: { x: grant.token }, signal: { aborted: true } });
+    await expect(client.withLock('x', {}, () => JSON.parse('') as never)).rejects.toThrow(SyntaxError);
+    expect(await codeOf(world.client().acquire('x', { tryOnly: true }))).toBe('ok');
+  });
+
+  test('rejects if a lock was lost', async () => {
+    const client = world.client({ ttlMs: 1000 });
+    expect(await codeOf(client.withLock(['x', 'y'], {}, () => forceRelease('y')))).toBe('E_LOCK_LOST');
+    const cutOff = client.withLock('z', {}, async ({ signal }) => {
+      for (const member of [0, 1, 2]) world.set(member, 'frozen');
+      await until(() => signal.aborted);
+      signal.throwIfAborted();
+    });
+    await expect(cutOff).rejects.toMatchObject({ code: 'E_LOCK_LOST', outcome: 'unknown', cause: { code: 'E_SESSION_EXPIRED' } });
+  });
+
+  test('takes several names without a deadlock, within one timeout', async () => {
+    const [one, other] = [world.client(), world.client()];
+    const orders = [
+      ['a', 'b', 'a'],
+      ['b', 'a'],
+    ];
+    const grants = await Promise.all(
+      times(6, (i) => (i % 3 === 0 ? one : other).withLock(orders[i % 2] ?? [], {}, (grant) => grant)),
+    );
+    for (const { token, tokens } of grants) expect([Object.keys(tokens), token]).toEqual([['a', 'b'], tokens['b']]);
+    const [a] = await Promise.all([other.acquire('a'), other.acquire('b')]);
+    void pause(600).then(() => a.release());
+    const late = one.withLock(['a', 'b'], { timeoutMs: 1000 }, () => undefined);
+    expect(await timed(expect(late).rejects.toMatchObject({ code: 'E_TIMEOUT' }))).toBeLessThan(1300);
+    expect(await codeOf(other.acquire('a', { tryOnly: true }))).toBe('ok');
+  });
+
+  test('begins anew if the session ends between two names', async () => {
+    const client = world.client({ ttlMs: 1000 });
+    const b = await world.client({ endpoints: world.listeners.urls.toReversed() }).acquire('b');
+    const valid = client.withLock(['a', 'b'], {}, ({ tokens }) => client.check('a', tokens['a'] ?? 0));
+    await pause(200);
+    const { holders } = (await (await fetch(`${world.listeners.urls[0]}/v1/locks/a`)).json()) as {
+      holders: [{ session: number }];
+    };
+    await fetch(`${world.listeners.urls[0]}/v1/sessions/${holders[0].session}`, { method: 'DELETE' });
+    await b.release();
+    expect(await valid).toMatchObject({ valid: true });
+  });
+
+  test('refuses what it cannot use', async () => {
+    const call = world.client().withLock.bind(world.client()) as (...given: unknown[]) => Promise<unknown>;
+    const codes = (all: unknown[][]) => Promise.all(all.map((given) => codeOf(call(...given))));
+    expect(
+      await codes([
+        [[], {}, pause],
+        [undefined, {}, pause],
+        [[{}], {}, pause],
+      ]),
+    ).toEqual(times(3, () => 'E_NAME'));
+    expect(
+      await codes([
+        ['x', pause],
+        ['x', { timeout: 1 }, pause],
+        ['x', { timeoutMs: '1' }, pause],
+      ]),
+    ).toEqual(times(3, () => 'E_OPTIONS'));
+  });
+});

@@ -1,0 +1,115 @@
+import { expect, test } from 'vitest';
+import type { HeldLock, LockClient, LockClientError } from '../../src/client/index.ts';
+import { ClientWorld, pause } from '../fixtures/client-world.ts';
+
+const world = new ClientWorld();
+type Options = { tryOnly?: boolean; timeoutMs?: number; signal?: AbortSignal };
+
+/** Each name with its capacity, and the ways to take it. A writer takes the whole capacity. */
+const kinds: readonly {
+  name: string;
+  units: number;
+  capacity: number;
+  take(client: LockClient, options: Options, flip: boolean): Promise<Pick<HeldLock, 'token' | 'signal' | 'release'>>;
+}[] = [
+  { name: '7', units: 100, capacity: 100, take: (client, options, flip) => client.acquire((flip ? 7 : '7') as string, options) },
+  { name: '7', units: 1, capacity: 100, take: (client, options) => client.acquire('7', { mode: 'shared', ...options }) },
+  { name: '7', units: 1, capacity: 100, take: (client, options) => client.acquire('7', { mode: 'shared', ...options }) },
+  {
+    name: 'pool',
+    units: 1,
+    capacity: 2,
+    take: (client, options) => client.acquire('pool', { mode: 'permit', permits: 2, ...options }),
+  },
+  { name: '/n', units: 100, capacity: 100, take: (client, options) => client.acquireNodeLock('/n', options) },
+  {
+    name: '/n',
+    units: 1,
+    capacity: 100,
+    take: (client, options) => client.acquireNodeLock('/n', { mode: 'shared', ...options }),
+  },
+  {
+    name: 'vote',
+    units: 1,
+    capacity: 1,
+    async take(client, { tryOnly: _, ...options }) {
+      const leadership = await client.campaign('vote', options);
+      return { ...leadership, release: () => leadership.resign() };
+    },
+  },
+];
+
+function randomOf(seed: number): () => number {
+  let state = Math.imul(seed, 0x9e3779b9);
+  return () => (state = (Math.imul(state, 1664525) + 1013904223) >>> 0) / 2 ** 32;
+}
+
+/** What tasks with a client each could observe. */
+class Model {
+  readonly problems: string[] = [];
+  private readonly used = new Map<string, number>();
+  private readonly writerTokens = new Map<string, number>();
+  private readonly lastServed = new Map<string, number>();
+
+  granted(
+    { name, units, capacity }: (typeof kinds)[number],
+    call: { client: number; number: number; token: number },
+  ): () => void {
+    const used = (this.used.get(name) ?? 0) + units;
+    this.used.set(name, used);
+    if (used > capacity) this.problems.push(`${name} has too many holders`);
+    if (call.token <= (this.writerTokens.get(name) ?? 0)) this.problems.push(`${name} has an old token`);
+    if (units === capacity) this.writerTokens.set(name, call.token);
+    // Readers that enter together may return in any order.
+    const key = `${call.client} ${name}`;
+    if (call.number < (this.lastServed.get(key) ?? 0) && (units === capacity || capacity < 100))
+      this.problems.push(`${name} was served out of order`);
+    this.lastServed.set(key, Math.max(call.number, this.lastServed.get(key) ?? 0));
+    return () => this.used.set(name, (this.used.get(name) ?? 0) - units);
+  }
+}
+
+test.each([1, 2, 3, 4])(
+  'tasks that share clients behave like tasks with a client each, while members fail (seed %i)',
+  async (seed) => {
+    const [random, model, stop] = [randomOf(seed), new Model(), new AbortController()];
+    const clients = [world.client({ ttlMs: 8000 }), world.client({ ttlMs: 8000 })];
+    const [outcomes, counter] = [new Set<string>(), { calls: 0 }];
+    const faults = async (): Promise<void> => {
+      for (let member = 0; !stop.signal.aborted; member = (member + 1) % 3) {
+        await pause(300);
+        world.set(member, random() < 0.5 ? 'frozen' : 'stopped');
+        await pause(500 + 2000 * random());
+        world.set(member, 'up');
+      }
+    };
+    const step = async (client: number): Promise<void> => {
+      const kind = kinds[Math.floor(random() * kinds.length)] as (typeof kinds)[number];
+      const [abort, number] = [new AbortController(), ++counter.calls];
+      setTimeout(() => abort.abort(), 200 * random());
+      const options =
+        [{}, {}, {}, { tryOnly: true }, { timeoutMs: 1 + 200 * random() }, { signal: abort.signal }][Math.floor(random() * 6)] ??
+        {};
+      const lock = await kind.take(clients[client] as LockClient, options, random() < 0.5).catch(({ code }: LockClientError) => {
+        outcomes.add(`${Object.keys(options).join()} ${code}`);
+      });
+      if (lock === undefined) return;
+      const leave = model.granted(kind, { client, number, token: lock.token });
+      await pause(60 * random());
+      leave();
+      if (lock.signal.aborted || !(await lock.release())) model.problems.push(`${kind.name} was lost`);
+    };
+    const failing = faults();
+    await Promise.all(
+      Array.from({ length: 16 }, async (_, task) => {
+        for (let i = 0; i < 8; i++) await step(task % 2);
+      }),
+    );
+    stop.abort();
+    await failing;
+    expect(model.problems).toEqual([]);
+    expect([...outcomes].toSorted()).toEqual(['signal E_ABORTED', 'timeoutMs E_TIMEOUT', 'tryOnly E_LOCK_HELD']);
+    const fresh = world.client();
+    for (const kind of kinds) expect(await (await kind.take(fresh, { timeoutMs: 5000 }, false)).release()).toBe(true);
+  },
+);
