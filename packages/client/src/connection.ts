@@ -67,8 +67,8 @@ export class Connection {
   followsOutage = false;
   /** The position of the endpoint that the last link went to. */
   #linkedAt: number | undefined;
-  /** Why the last dial or link failed. */
-  lastError = '';
+  /** Why each endpoint has failed since the last link, the latest last. */
+  readonly failures: Map<string, string> = new Map();
   /** The number of malformed frames received. */
   malformed = 0;
 
@@ -227,8 +227,13 @@ export class Connection {
     this.#dialAlarm.by(Math.min(this.#startsAtMs, this.#dialUntilMs));
   }
 
+  #noteFailure(reason: string): void {
+    this.failures.delete(this.endpoint);
+    this.failures.set(this.endpoint, reason);
+  }
+
   #dialFailed(reason: string): void {
-    this.lastError = `${this.endpoint}: ${reason}`;
+    this.#noteFailure(reason);
     this.#endpoints.failed(this.#position, this.#now());
     this.#dialNext();
   }
@@ -275,6 +280,7 @@ export class Connection {
     this.#dialMs = this.#now() - this.#movedAtMs;
     this.#dialUntilMs = Infinity;
     this.#lastErrors.delete(this.#position);
+    this.failures.clear();
     this.followsOutage = this.#linkedAt === this.#position || this.attempts > this.#endpoints.count;
     this.#linkedAt = this.#position;
     this.attempts = 0;
@@ -283,7 +289,7 @@ export class Connection {
 
   #linkDown(link: LinkId, reason: string): void {
     if (link !== this.#link || this.#closed) return;
-    this.lastError = `${this.endpoint}: ${reason}`;
+    this.#noteFailure(reason);
     this.#link = undefined;
     this.#endpoints.failed(this.#position, this.#now());
     this.#events.down(reason);

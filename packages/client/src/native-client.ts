@@ -395,8 +395,9 @@ export class NativeClient {
 
   #lateReason(): Reason {
     if (this.#connection.isUp) return reasonOf('E_TIMEOUT', 'no response before the deadline.');
-    const { attempts, lastError } = this.#connection;
-    const text = `no member could be reached, attempts=${attempts} (last: ${lastError}). Check the endpoints and the cluster.`;
+    const { attempts, failures } = this.#connection;
+    const latestFirst = [...failures].map((failure) => failure.join(': ')).toReversed();
+    const text = `no member could be reached, attempts=${attempts} (last: ${latestFirst.join('; before: ')}). Check the endpoints and the cluster.`;
     return reasonOf('E_UNAVAILABLE', text);
   }
 

@@ -1,6 +1,7 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { probeRoutes } from './api/built-in-routes.ts';
 export { routeTable, type FoundPath } from './api/route-table.ts';
+export { answeringFirst } from './cli/answering-first.ts';
 export { connectionFlags, fileFlag, readEndpoint } from './cli/connection-flags.ts';
 export { sendError, sendJson } from './http/bodies.ts';
 export { deferSignals, endBy, onInterruption } from './offline/interruption.ts';

@@ -3,13 +3,13 @@ import { CommandError } from '@quorate/server/service';
 import type { FlagValues } from '@quorate/server/service';
 import { statusOf } from '../grpc/rpc-status.ts';
 import { SourceConnection } from './migrate/source-connection.ts';
-import { readSourceOptions } from './migrate/source-options.ts';
+import { endpointsToTry, readSourceOptions } from './migrate/source-options.ts';
 
 /** Downloads a backup from the first member that responds, as `etcdctl snapshot save` does. */
 export async function* download(flags: FlagValues['values']): AsyncGenerator<Uint8Array, void> {
   const source = await readSourceOptions(flags);
   const reasons: string[] = [];
-  for (const url of source.endpoints) {
+  for (const url of await endpointsToTry(source)) {
     const connection = new SourceConnection(url, source);
     let hasBegun = false;
     try {

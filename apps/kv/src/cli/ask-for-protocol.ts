@@ -3,13 +3,13 @@ import { encodeText } from '@quorate/interface';
 import type { AskForProtocol } from '@quorate/server/internal';
 import { CommandError } from '@quorate/server/service';
 import { isDenied, SourceConnection } from '../backup/migrate/source-connection.ts';
-import { readSourceOptions } from '../backup/migrate/source-options.ts';
+import { endpointsToTry, readSourceOptions } from '../backup/migrate/source-options.ts';
 import { statusOf } from '../grpc/rpc-status.ts';
 
 /** Sends the request of `change-protocol` over gRPC. The response has only a header, like that of MoveLeader. */
 export const askForProtocol: AskForProtocol = async function* (flags, request) {
   const source = await readSourceOptions(flags);
-  for (const url of source.endpoints) {
+  for (const url of await endpointsToTry(source)) {
     const connection = new SourceConnection(url, source);
     let problem: string | undefined;
     try {

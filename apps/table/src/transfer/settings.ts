@@ -1,4 +1,4 @@
-import { readEndpoint } from '@quorate/server/internal';
+import { answeringFirst, readEndpoint } from '@quorate/server/internal';
 import { CommandError, ProgressDisplay, readSourceAccess } from '@quorate/server/service';
 import type { FlagValues } from '@quorate/server/service';
 import { readAccessKeys } from '../server/access/access-keys.ts';
@@ -27,9 +27,9 @@ export async function openClient(flags: Flags): Promise<TableClient> {
   const malformed = '--endpoints must list client URLs of nodes, such as http://127.0.0.1:8000.';
   const endpoints = (given.length > 0 ? given : ['']).map((text) => new URL(readEndpoint(text, hasCertificates, { malformed })));
   return new TableClient({
-    endpoints,
-    secureContext,
     credentials: credentialsOf(flags),
+    endpoints: await answeringFirst(endpoints, secureContext),
+    secureContext,
     patienceMs: Number(flags.get('patience') ?? 0),
   });
 }

@@ -4,6 +4,7 @@ import { request as requestHttps } from 'node:https';
 import type { HttpBackupOptions } from '../backup/http-download.ts';
 import { CommandError } from '../offline/command-error.ts';
 import { readSourceAccess, type SourceAccess } from '../offline/migration-parts.ts';
+import { answeringFirst } from './answering-first.ts';
 import { readEndpoint } from './connection-flags.ts';
 import type { FlagValues } from './flag-values.ts';
 
@@ -14,7 +15,7 @@ const defaultDeniedAdvice = "Give --cert and --key of a client certificate, or r
 
 /** Calls one privileged route of a service for a subcommand. */
 export interface ApiClient {
-  /** The route at each of `--endpoints`. */
+  /** The route at each of `--endpoints`, with one that answers first. */
   readonly urls: readonly URL[];
   /**
    * Sends a GET, or a POST with a JSON body. Resolves with a successful response, or else with the reason. Throws if the login was rejected,
@@ -47,7 +48,7 @@ export async function apiClient(
     response.destroy();
     throw new CommandError('E_SOURCE_DENIED', `${url.origin} ${onlyFor} the administrator. ${deniedAdvice}`, 78);
   };
-  return { urls, send };
+  return { urls: await answeringFirst(urls, access.secureContext), send };
 }
 
 function request(

@@ -1,4 +1,4 @@
-import { readEndpoint } from '@quorate/server/internal';
+import { answeringFirst, readEndpoint } from '@quorate/server/internal';
 import { CommandError, readSourceAccess } from '@quorate/server/service';
 import type { FlagValues, SourceAccess } from '@quorate/server/service';
 
@@ -20,4 +20,10 @@ export async function readSourceOptions(flags: FlagValues['values']): Promise<So
   const hasTls = flags.get('cacert') !== '' || flags.get('cert') !== '';
   const origins = endpoints.map((text) => new URL(readEndpoint(text, hasTls, rules)).origin);
   return { ...(await readSourceAccess(flags)), endpoints: origins };
+}
+
+/** Returns the endpoints with one that answers at the front. */
+export async function endpointsToTry({ endpoints, secureContext }: SourceOptions): Promise<readonly string[]> {
+  const urls = endpoints.map((url) => new URL(url));
+  return (await answeringFirst(urls, secureContext)).map(({ origin }) => origin);
 }
