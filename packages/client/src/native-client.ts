@@ -394,8 +394,8 @@ export class NativeClient {
   }
 
   #lateReason(): Reason {
-    if (this.#connection.isUp) return reasonOf('E_TIMEOUT', 'no response before the deadline.');
-    const { attempts, failures } = this.#connection;
+    const { attempts, failures, isUp, endpoint } = this.#connection;
+    if (isUp) return reasonOf('E_TIMEOUT', `no response before the deadline. The client is connected to ${endpoint}.`);
     const latestFirst = [...failures].map((failure) => failure.join(': ')).toReversed();
     const text = `no member could be reached, attempts=${attempts} (last: ${latestFirst.join('; before: ')}). Check the endpoints and the cluster.`;
     return reasonOf('E_UNAVAILABLE', text);

@@ -199,6 +199,7 @@ async function cancelRequest(caller: EndpointCaller, { wanted, session, request 
     signal: session.signal,
     attemptMs: responseTimeoutMs,
     untilMs: (): number => session.deadlineMs,
+    isUrgent: true,
   } as const;
   try {
     const cancel = { path: pathOf(wanted.kind, wanted.name, 'cancel'), body: { ...session.fields, request } };

@@ -1,7 +1,7 @@
 import { LockClientError } from './lock-client-error.ts';
 import { RequestSlots } from './request-slots.ts';
 import { type CallResponse, errorOf, objectOf, withUnknownOutcome } from './responses.ts';
-import { linked, monotonicMs, onAbort, setBackgroundTimeout, sleep } from './timers.ts';
+import { afterSilence, linked, monotonicMs, onAbort, sleep } from './timers.ts';
 
 /** One HTTP request. */
 interface RequestPlan {
@@ -20,13 +20,20 @@ export interface CallPlan extends RequestPlan {
   readonly untilMs: () => number;
   /** True for the calls that keep the session. They wait for no others, and the process may end between two attempts. Default false. */
   readonly background?: boolean;
+  /** True for the calls of a holder, for which other clients may be waiting. They pass the calls that wait to be sent. Default false. */
+  readonly isUrgent?: boolean;
+}
+
+interface Round {
+  readonly answer: CallResponse | undefined;
+  /** True if another attempt than the answered one may have taken effect. */
+  readonly isInDoubt: boolean;
 }
 
 const maxBackoffMs = 500;
 const initialBackoffMs = 10;
 /** After this time without an answer, or twice as long as the last answer took, the next endpoint is asked too. */
 const minSilenceMs = 1000;
-const maxRequests = 256;
 /** The HTTP statuses that are retried, because another member or a later attempt may succeed. */
 const retryableStatuses: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
 /** The default reason of an abort costs a stack trace for each request. */
@@ -39,10 +46,13 @@ const abandoned = new Error('the request was abandoned');
 export class EndpointCaller {
   private readonly endpoints: readonly string[];
   private readonly send: typeof fetch;
-  private readonly slots = new RequestSlots(maxRequests);
+  private readonly slots = new RequestSlots();
   private current = 0;
   private answerMs = 0;
   private hasAnswer = false;
+  /** When the current endpoint last gave a final response, and when a call last began to ask further endpoints. */
+  private heardMs = -Infinity;
+  private probedMs = -Infinity;
   /** What each endpoint has done since the last final response. */
   private readonly failures = new Map<string, string | LockClientError>();
   /** For each endpoint, the functions that cancel its in-flight attempts. */
@@ -77,8 +87,24 @@ export class EndpointCaller {
    * Makes a call, which must be idempotent: it is repeated with exponential backoff, and goes to a further endpoint while one is silent.
    * Rejects with a `LockClientError` or with the signal's reason.
    */
-  call(plan: CallPlan): Promise<CallResponse> {
-    return plan.background === true ? this.repeat(plan) : this.slots.run(plan.signal, () => this.repeat(plan));
+  async call(plan: CallPlan): Promise<CallResponse> {
+    let unknown = false;
+    for (let round = 0; ; round++) {
+      const backoffMs = round === 0 ? 0 : Math.min(maxBackoffMs, initialBackoffMs * 2 ** round);
+      if (round > 0) await sleep(backoffMs * (0.5 + Math.random() / 2), plan.signal, plan);
+      const run = (): Promise<Round> => {
+        plan.signal.throwIfAborted();
+        if ((round > 0 || this.failures.size > 0) && monotonicMs() >= plan.untilMs()) throw this.unavailableError(unknown);
+        return this.round(plan);
+      };
+      const { answer, isInDoubt } = await (plan.background === true
+        ? run()
+        : this.slots.run(plan.signal, plan.isUrgent === true, run));
+      plan.signal.throwIfAborted();
+      unknown ||= isInDoubt;
+      if (answer !== undefined && answer.status < 400) return answer;
+      if (answer !== undefined) throw unknown ? withUnknownOutcome(errorOf(answer)) : errorOf(answer);
+    }
   }
 
   /** Makes one attempt at the current endpoint, and returns undefined unless it succeeds. */
@@ -105,36 +131,38 @@ export class EndpointCaller {
 
   /** Makes later calls start at the next endpoint, if `endpoint` is still the current one. */
   leave(endpoint: string): void {
-    if (endpoint === this.endpoint) this.current = (this.current + 1) % this.endpoints.length;
+    if (endpoint === this.endpoint) this.moveTo((this.current + 1) % this.endpoints.length);
   }
 
-  private async repeat(plan: CallPlan): Promise<CallResponse> {
-    let unknown = false;
-    for (let round = 0; ; round++) {
-      const backoffMs = round === 0 ? 0 : Math.min(maxBackoffMs, initialBackoffMs * 2 ** round);
-      if (round > 0) await sleep(backoffMs * (0.5 + Math.random() / 2), plan.signal, plan);
-      plan.signal.throwIfAborted();
-      if (round > 0 && monotonicMs() >= plan.untilMs()) throw this.unavailableError(unknown);
-      const { answer, isInDoubt } = await this.round(plan);
-      plan.signal.throwIfAborted();
-      unknown ||= isInDoubt;
-      if (answer !== undefined && answer.status < 400) return answer;
-      if (answer !== undefined) throw unknown ? withUnknownOutcome(errorOf(answer)) : errorOf(answer);
-    }
+  private moveTo(position: number): void {
+    [this.current, this.heardMs] = [position, -Infinity];
+    this.slots.restart();
   }
 
-  /** Asks each endpoint once, until one gives a final response. `isInDoubt` says whether another attempt may have taken effect. */
-  private async round(plan: CallPlan): Promise<{ readonly answer: CallResponse | undefined; readonly isInDoubt: boolean }> {
+  /** True if the endpoint answers other calls, and so is at worst busy. */
+  private isAlive(endpoint: string): boolean {
+    return endpoint === this.endpoint && monotonicMs() < this.heardMs + this.silenceMs / 2;
+  }
+
+  /** Only one call at a time begins to look for another member. The others follow if it finds one, so that a slow service gets no second copy of its load. */
+  private claimProbe(): boolean {
+    if (this.isAlive(this.endpoint) || monotonicMs() < this.probedMs + this.silenceMs) return false;
+    this.probedMs = monotonicMs();
+    return true;
+  }
+
+  /** Asks each endpoint once, until one gives a final response. */
+  private async round(plan: CallPlan): Promise<Round> {
     const scope = linked([plan.signal]);
     const [unasked, open] = [new Set(this.endpoints), new Map<string, Promise<readonly [string, CallResponse | undefined]>>()];
-    let isInDoubt = false;
+    let [isInDoubt, mayAsk, isProbe] = [false, true, plan.background === true];
     try {
       while (!plan.signal.aborted) {
         const isLate = unasked.size < this.endpoints.length && monotonicMs() >= plan.untilMs();
         const next = isLate
           ? undefined
           : [...this.endpoints.slice(this.current), ...this.endpoints].find((one) => unasked.has(one));
-        if (next !== undefined && unasked.delete(next))
+        if (next !== undefined && mayAsk && unasked.delete(next))
           open.set(
             next,
             this.attempt(next, { ...plan, signal: scope.signal }).then((answer) => [next, answer] as const),
@@ -143,9 +171,11 @@ export class EndpointCaller {
         const [endpoint, answer] = (await firstWithin([...open.values()], next === undefined ? undefined : this.silenceMs)) ?? [];
         if (endpoint === undefined) {
           for (const silent of open.keys()) this.failures.set(silent, 'no answer yet');
+          mayAsk = !open.has(this.endpoint) || (isProbe ||= this.claimProbe());
           continue;
         }
         open.delete(endpoint);
+        mayAsk = true;
         if (answer !== undefined && !retryableStatuses.has(answer.status)) {
           this.answered(endpoint, answer, open.has(this.endpoint));
           return { answer, isInDoubt: isInDoubt || open.size > 0 };
@@ -153,8 +183,9 @@ export class EndpointCaller {
         isInDoubt ||= answer === undefined || errorOf(answer).outcome === 'unknown';
         if (answer !== undefined) this.failures.set(endpoint, errorOf(answer));
         this.leave(endpoint);
+        if (!isProbe && this.slots.isOverfull) break;
       }
-      return { answer: undefined, isInDoubt };
+      return { answer: undefined, isInDoubt: isInDoubt || open.size > 0 };
     } finally {
       scope.abort(abandoned);
       scope.unlink();
@@ -165,10 +196,13 @@ export class EndpointCaller {
   private answered(endpoint: string, { sentMs }: CallResponse, hasOvertaken: boolean): void {
     [this.hasAnswer, this.answerMs] = [true, monotonicMs() - sentMs];
     this.failures.clear();
-    if (!hasOvertaken) return;
+    this.slots.answered(this.answerMs);
     const overtaken = this.endpoint;
-    this.current = this.endpoints.indexOf(endpoint);
-    this.lost(overtaken);
+    if (hasOvertaken && !this.isAlive(overtaken)) {
+      this.moveTo(this.endpoints.indexOf(endpoint));
+      this.lost(overtaken);
+    }
+    if (endpoint === this.endpoint) this.heardMs = monotonicMs();
   }
 
   private unavailableError(unknown: boolean): LockClientError {
@@ -189,7 +223,8 @@ export class EndpointCaller {
       this.lost(endpoint);
     };
     const unwatch = this.watch(endpoint, cancel);
-    const timer = setTimeout(fail, attemptMs, `no answer within ${Math.round(attemptMs)} ms`);
+    const timedOut = (): void => (this.isAlive(endpoint) ? cancel() : fail(`no answer within ${Math.round(attemptMs)} ms`));
+    const stopTimer = afterSilence(attemptMs, timedOut, (run, ms) => setTimeout(run, ms));
     const forget = onAbort(signal, cancel);
     const sentMs = monotonicMs();
     try {
@@ -205,7 +240,7 @@ export class EndpointCaller {
       if (!controller.signal.aborted) fail(cause?.code ?? message ?? 'the connection failed');
     } finally {
       unwatch();
-      clearTimeout(timer);
+      stopTimer();
       forget();
     }
     return undefined;
@@ -214,9 +249,9 @@ export class EndpointCaller {
 
 /** Resolves with the first result, or with undefined after `ms`. */
 function firstWithin<T>(promises: readonly Promise<T>[], ms: number | undefined): Promise<T | undefined> {
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let stopTimer: (() => void) | undefined;
   const silence = new Promise<undefined>((resolve) => {
-    if (ms !== undefined) timer = setBackgroundTimeout(() => resolve(undefined), ms);
+    if (ms !== undefined) stopTimer = afterSilence(ms, () => resolve(undefined));
   });
-  return Promise.race([...promises, silence]).finally(() => clearTimeout(timer));
+  return Promise.race([...promises, silence]).finally(stopTimer);
 }

@@ -90,6 +90,7 @@ export class ClientLock implements HeldLock {
         signal: session.signal,
         attemptMs: responseTimeoutMs,
         untilMs: () => session.deadlineMs,
+        isUrgent: true,
       });
     } catch (error) {
       // If the session is gone, its other locks are lost too. Tell their holders now instead of at the next renewal.
@@ -117,6 +118,7 @@ export class ClientLock implements HeldLock {
       signal: session.signal,
       attemptMs: responseTimeoutMs,
       untilMs: () => session.deadlineMs,
+      isUrgent: true,
     } as const;
     return (await caller.call(plan).catch(() => undefined))?.body ?? {};
   }

@@ -1,33 +1,62 @@
 import { onAbort } from './timers.ts';
 
-/** Bounds the requests in flight, so that thousands of callers cannot keep the event loop or the connections from a renewal. */
+const minSlots = 16;
+const maxSlots = 256;
+/** An answer that takes this much longer than the fastest one has waited in a queue, at the member or in this process. */
+const maxQueuedMs = 200;
+
+/**
+ * Bounds the requests in flight, so that thousands of callers cannot keep the event loop, the connections or the member from a renewal. Like
+ * a congestion window, the bound starts low at each member and grows while answers are prompt.
+ */
 export class RequestSlots {
-  private free: number;
+  private slots = minSlots;
+  private used = 0;
+  private fastestMs = Infinity;
+  private readonly urgent = new Set<() => void>();
   private readonly waiting = new Set<() => void>();
 
-  constructor(count: number) {
-    this.free = count;
+  /** True if a request that has failed should wait for a slot again. */
+  get isOverfull(): boolean {
+    return this.used > this.slots;
   }
 
-  /** Runs `task` in a slot, in the order of the calls. Rejects with the signal's reason if that fires first. */
-  async run<T>(signal: AbortSignal, task: () => Promise<T>): Promise<T> {
+  /** Runs `task` in a slot, urgent tasks first, and else in the order of the calls. Rejects with the signal's reason if that fires first. */
+  async run<T>(signal: AbortSignal, isUrgent: boolean, task: () => Promise<T>): Promise<T> {
+    const queue = isUrgent ? this.urgent : this.waiting;
     signal.throwIfAborted();
-    if (this.free > 0) this.free -= 1;
-    else await this.turn(signal);
+    await new Promise<void>((resolve, reject) => {
+      const enter = (): void => (forget(), resolve());
+      const forget = onAbort(signal, () => (queue.delete(enter), reject(signal.reason as Error)));
+      queue.add(enter);
+      this.admit();
+    });
     try {
       return await task();
     } finally {
-      const [next] = this.waiting;
-      if (next === undefined) this.free += 1;
-      else next();
+      this.used -= 1;
+      this.admit();
     }
   }
 
-  private turn(signal: AbortSignal): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const enter = (): void => (this.waiting.delete(enter), forget(), resolve());
-      const forget = onAbort(signal, () => (this.waiting.delete(enter), reject(signal.reason as Error)));
-      this.waiting.add(enter);
-    });
+  answered(durationMs: number): void {
+    this.fastestMs = Math.min(this.fastestMs, durationMs);
+    const change = durationMs > this.fastestMs + maxQueuedMs ? -1 : Number(this.waiting.size + this.urgent.size > 0);
+    this.slots = Math.min(Math.max(this.slots + change, minSlots), maxSlots);
+  }
+
+  /** Called when the client moves to another member. */
+  restart(): void {
+    [this.slots, this.fastestMs] = [minSlots, Infinity];
+  }
+
+  private admit(): void {
+    for (const queue of [this.urgent, this.waiting])
+      for (const enter of queue) {
+        if (this.used >= this.slots) return;
+        this.used += 1;
+        queue.delete(enter);
+        enter();
+      }
   }
 }

@@ -34,6 +34,23 @@ export function setBackgroundTimeout(run: () => void, ms: number): ReturnType<ty
   return timer;
 }
 
+/** A timer that is later than this shows that the event loop was blocked. */
+const blockedMs = 20;
+
+/**
+ * Calls `run` after `ms` without an answer, and returns a function that cancels the call. Timers run before I/O, so after the event loop was
+ * blocked, the answer gets the lost time once more, up to `ms`.
+ */
+export function afterSilence(ms: number, run: () => void, set: typeof setBackgroundTimeout = setBackgroundTimeout): () => void {
+  const dueMs = monotonicMs() + ms;
+  let timer = set(() => {
+    const lateMs = monotonicMs() - dueMs;
+    if (lateMs > blockedMs) timer = set(run, Math.min(lateMs, ms));
+    else run();
+  }, ms);
+  return () => clearTimeout(timer);
+}
+
 /** Keeps the process alive until the returned function is called. */
 export function keepProcessAlive(): () => void {
   const timer = setInterval(() => undefined, maxTimerMs);

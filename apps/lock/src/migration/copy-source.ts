@@ -28,6 +28,8 @@ interface Migration {
   readonly say: (line: string) => void;
 }
 
+/** While other endpoints have not been tried, a silent server gets only this time. */
+const firstWelcomeMs = 1000;
 const retryMs = 500;
 const pollMs = 100;
 
@@ -40,13 +42,15 @@ export async function copySource(migration: Migration): Promise<Copy> {
   const unsupported = new Set<string>();
   // The retry deadline starts at 0, so that until a server has been reached, each endpoint is tried only once.
   let untilMs = 0;
+  let minAttempts = source.endpoints.length;
   let wasReached = false;
   for (let attempt = 1; ; attempt++) {
     const endpoint = at(source.endpoints, (attempt - 1) % source.endpoints.length);
     const progress: { reached?: 'server' | 'tree' } = {};
+    const isHurried = attempt < source.endpoints.length;
     let connection: SourceConnection | undefined;
     try {
-      connection = await SourceConnection.open(endpoint, source);
+      connection = await SourceConnection.open(endpoint, source, isHurried ? firstWelcomeMs : undefined);
       await connection.prepare(source, unsupported);
       progress.reached = 'server';
       const mirror = await fill(connection, source);
@@ -65,8 +69,9 @@ export async function copySource(migration: Migration): Promise<Copy> {
       wasReached ||= progress.reached !== undefined;
       const what = `copying from ${endpoint.text} failed (${error.message})`;
       const advice = 'Nothing was saved. Check --endpoints, and for TLS --cacert, --cert and --key.';
-      if (attempt >= source.endpoints.length && performance.now() > untilMs)
-        throw new CommandError('E_SOURCE', `${what}. ${advice}`, 74);
+      // The server may only be far away, so it gets a second attempt with the full time.
+      if (isHurried && error.message.startsWith('no answer within')) minAttempts = attempt + source.endpoints.length;
+      if (attempt >= minAttempts && performance.now() > untilMs) throw new CommandError('E_SOURCE', `${what}. ${advice}`, 74);
       say(`${what}. Starting over.`);
     } finally {
       await connection?.close();

@@ -7,7 +7,7 @@ import { connectionLoss } from '../zookeeper/client/protocol-client.ts';
 import type { ReplyCallback, WatchEvent } from '../zookeeper/client/protocol-client.ts';
 import type { Operation } from '../zookeeper/client/operations.ts';
 import type { Result } from '../zookeeper/client/results.ts';
-import { connectZooKeeper } from '../zookeeper/sockets/connect-zookeeper.ts';
+import { connectWithin } from '../zookeeper/sockets/connect-zookeeper.ts';
 import type { ZooKeeperLink } from '../zookeeper/sockets/connect-zookeeper.ts';
 import type { Endpoint, SourceOptions } from './source-options.ts';
 import { baseAbove } from './zxids.ts';
@@ -56,12 +56,16 @@ export class SourceConnection {
     this.link = link;
   }
 
-  static async open({ host, port, isSecure }: Endpoint, { secureContext }: SourceOptions): Promise<SourceConnection> {
+  static async open(
+    { host, port, isSecure }: Endpoint,
+    { secureContext }: SourceOptions,
+    welcomeMs?: number,
+  ): Promise<SourceConnection> {
     const tls = isSecure ? { secureContext, ...(isIP(host) === 0 ? { servername: host } : {}) } : undefined;
     let connection: SourceConnection | undefined;
     try {
       connection = new SourceConnection(
-        await connectZooKeeper({ host, port, tls, notified: (one) => connection?.notified(one) }),
+        await connectWithin({ host, port, tls, notified: (one) => connection?.notified(one) }, welcomeMs),
       );
       return connection;
     } catch (error) {

@@ -135,6 +135,17 @@ describe('a silent member', () => {
       expect(String(error)).toContain(part);
   });
 
+  test('is not assumed because this process was blocked', async () => {
+    const client = world.client({ ttlMs: 60_000 });
+    await client.acquire('x');
+    world.delayMs = 1100;
+    const checking = client.check('x', 1);
+    await pause(10);
+    world.stall(500);
+    await checking;
+    expect(world.sent.filter(({ member }) => member !== 0)).toEqual([]);
+  });
+
   test('is not assumed on a slow link', async () => {
     world.delayMs = 1500;
     const client = world.client({ ttlMs: 60_000 });
@@ -161,18 +172,36 @@ test('a failover costs one request for the waiters of a name, and a few cancella
   abort.mockRestore();
 });
 
-test('thousands of calls have few requests in flight, and a renewal waits for none', async () => {
-  const client = world.client({ ttlMs: 3000 });
-  await client.acquire('x');
-  world.delayMs = 700;
-  world.sent.length = 0;
-  const stop = new AbortController();
-  for (let i = 0; i < 2000; i++) void codeOf(client.acquire(`n${i}`, { signal: stop.signal }));
-  await pause(100);
-  expect(world.sent).toHaveLength(256);
-  await pause(950);
-  expect(world.sent.filter(({ path }) => path.endsWith('keepalive'))).toHaveLength(1);
-  await client.close();
+describe('hundreds of calls at once', () => {
+  const sentTo = (action: string) => world.sent.filter(({ path }) => path.endsWith(action));
+  async function busyClient(count: number, ttlMs: number) {
+    const client = world.client({ ttlMs });
+    const held = await client.acquire('x');
+    world.sent.length = 0;
+    return { held, all: Promise.all(times(count, (i) => codeOf(client.acquire(`n${i}`)))) };
+  }
+
+  test('delay neither a renewal nor a release, and stay few in flight while answers are late', async () => {
+    const { held } = await busyClient(400, 3000);
+    world.delayMs = 400;
+    await pause(1100);
+    expect(sentTo('keepalive')).toHaveLength(1);
+    expect(sentTo('acquire').length).toBeLessThanOrEqual(3 * 16);
+    expect(await timed(held.release())).toBeLessThan(1000);
+  });
+
+  test('fill a long link', async () => {
+    world.delayMs = 400;
+    const { all } = await busyClient(240, 60_000);
+    expect(await timed(all)).toBeLessThan(2200);
+  });
+
+  test('leave the search for another member to one call per second', async () => {
+    const { all } = await busyClient(40, 60_000);
+    for (const member of [0, 1]) world.set(member, 'frozen');
+    expect(await timed(all)).toBeLessThan(2600);
+    expect(sentTo('acquire').filter(({ member }) => member === 1).length).toBeLessThanOrEqual(2);
+  });
 });
 
 describe('withLock', () => {

@@ -1,5 +1,6 @@
 import { execFileSync, execSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { createServer as createSilentServer } from 'node:net';
 import { createServer } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { createFlags, opCodes, permissions } from '../../src/jute/codes.ts';
@@ -54,6 +55,15 @@ describe('the copy', () => {
     const raft = new URL('../../../../packages/raft/dist/index.js', import.meta.url);
     writeFileSync(file('parts.mjs'), `import { raft } from '${raft.href}'; export default { core: raft() };`);
     expect(await migrate(...member)).toMatch(/of cluster \w+/u);
+  });
+
+  test('comes from the next endpoint if the first is silent for a second', async () => {
+    const { through } = await subtree('/second');
+    const silent = createSilentServer((socket) => socket.resume());
+    await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
+    onTestFinished(() => void silent.close());
+    const endpoints = `127.0.0.1:${(silent.address() as { port: number }).port},127.0.0.1:${port}`;
+    expect(await through(endpoints, '--now').ended).toMatch(/no answer within 1000 ms.*later writes are NOT in the copy/su);
   });
 
   test('has a subtree with its quota and its ancestors, and counts ephemeral znodes as deleted', async () => {

@@ -37,8 +37,8 @@ export interface JoinSettings {
 /** The outcome of asking once: an identity, a text of the form `E_NAME: text`, or undefined if the transport gave no reason. */
 type Answer = AssignedIdentity | string | undefined;
 
-/** Asks the member at one URL, and gives up at `untilMs` or when that member should have answered. */
-export type Ask = (url: string, untilMs: number) => Promise<Answer>;
+/** Asks the member at one URL, and gives up at `untilMs`, when that member should have answered, or after `helloMs` without its hello. */
+export type Ask = (url: string, untilMs: number, helloMs?: number) => Promise<Answer>;
 
 /** A request to join, or with `repair` to be replaced. */
 interface Petition extends Omit<JoinSettings, 'timeoutMs'> {
@@ -49,6 +49,8 @@ interface Petition extends Omit<JoinSettings, 'timeoutMs'> {
 
 /** A member answers within 5 s, even if it has no quorum. */
 const answerMs = 7000;
+/** While other members have not been asked, a silent member gets only this time. */
+const firstHelloMs = 1000;
 const retryMs = 200;
 /** Members that start together miss each other at first, so silence is reported only after this time. */
 export const quietMs = 5000;
@@ -86,8 +88,10 @@ export async function withAsker<Result>(
   use: (ask: Ask) => Promise<Result>,
 ): Promise<Result | Failure> {
   let receive: (answer: Answer) => void = () => undefined;
-  const ask = async (url: string, untilMs: number): Promise<Answer> => {
+  let silence: ReturnType<Host['at']> | undefined;
+  const ask: Ask = async (url, untilMs, helloMs) => {
     const answer = new Promise<Answer>((resolve) => (receive = resolve));
+    if (helloMs !== undefined) silence = request.host.at(request.host.monotonicMs() + helloMs, () => receive(undefined));
     const timer = request.host.at(
       Math.min(untilMs, request.host.monotonicMs() + scaledWaitMs(answerMs, request.electionTimeoutMs)),
       () => receive(undefined),
@@ -96,11 +100,13 @@ export async function withAsker<Result>(
     transport.setPeers([{ id: settings.urls.indexOf(url) + 1, urls: [url] }]);
     await answer;
     timer.cancel();
+    silence?.cancel();
     transport.setPeers([]);
     return answer;
   };
   const handlers = handlersOf(request, settings, (answer) => receive(answer));
-  const problem = await new Promise<TransportFailure | undefined>((resolve) => transport.start(handlers, resolve));
+  const admit: TransportHandlers['admit'] = (...hello) => (silence?.cancel(), handlers.admit(...hello));
+  const problem = await new Promise<TransportFailure | undefined>((resolve) => transport.start({ ...handlers, admit }, resolve));
   const result = problem === undefined ? await use(ask) : failure(problem.code, problem.text, 78);
   await new Promise<void>((resolve) => transport.close(resolve));
   return result;
@@ -115,8 +121,9 @@ async function askInTurn(
   const quietUntilMs = host.monotonicMs() + quietMs;
   const waiting = [...urls];
   const reasons = new Map<string, string>();
+  let unasked = urls.length;
   for (let url = waiting.shift(); url !== undefined; url = waiting.shift()) {
-    const answer = await ask(url, deadlineMs);
+    const answer = await ask(url, deadlineMs, --unasked > 0 ? firstHelloMs : undefined);
     if (typeof answer === 'object') return answer;
     if (answer !== undefined && finalRefusal.test(answer)) {
       const { code = '', text } = splitCode(answer);

@@ -117,6 +117,18 @@ describe.each(protocols)('%s', (_name, core) => {
     }));
 });
 
+test('a joiner passes over a silent member after a second', () =>
+  withMembers(raft as never, async (cluster) => {
+    const { leader } = await cluster.found(allowing);
+    const transport = cluster.network.transport();
+    const setPeers = transport.setPeers.bind(transport);
+    transport.setPeers = (peers) => setPeers(peers.filter(({ urls }) => urls[0] !== urlOf('silent')));
+    const startMs = cluster.host.monotonicMs();
+    await cluster.join('n4', leader, { join: [urlOf('silent'), urlOf(leader)], joinTransport: transport });
+    expect(cluster.host.monotonicMs() - startMs).toBeGreaterThan(1000);
+    expect(cluster.host.monotonicMs() - startMs).toBeLessThan(3000);
+  }));
+
 test('a joiner that does not fit is refused at once, and nothing is added', () =>
   withMembers(raft as never, async (cluster) => {
     const state = { ...counter, version: 2, upgrade: () => undefined };

@@ -8,7 +8,7 @@ import { RpcError } from '../../grpc/rpc-status.ts';
 import type { Content } from '../content.ts';
 import { KeyMirror } from './key-mirror.ts';
 import { isDenied, SourceConnection } from './source-connection.ts';
-import type { SourceOptions } from './source-options.ts';
+import { endpointsToTry, type SourceOptions } from './source-options.ts';
 import { readLeases, readTables } from './source-tables.ts';
 
 export interface Copy extends Content {
@@ -38,7 +38,7 @@ const pollMs = 100;
 
 /** Copies etcd. If the connection is lost or a compaction overtakes the watch, the copy restarts at the next endpoint. */
 export async function copySource(migration: Migration): Promise<Outcome> {
-  const { endpoints } = migration.source;
+  const endpoints = await endpointsToTry(migration.source);
   let wasReached = false;
   for (let attempt = 1; ; attempt++) {
     const url = at(endpoints, (attempt - 1) % endpoints.length);

@@ -44,11 +44,18 @@ export interface ZooKeeperLink {
  * ```
  */
 export function connectZooKeeper(options: ZooKeeperLinkOptions): Promise<ZooKeeperLink> {
+  return connectWithin(options, undefined);
+}
+
+/** Like {@link connectZooKeeper}, but rejects if the server has not answered after `welcomeMs`. */
+export function connectWithin(options: ZooKeeperLinkOptions, welcomeMs: number | undefined): Promise<ZooKeeperLink> {
   const { host = '127.0.0.1', port, tls, timeoutMs = 30_000, notified = () => {} } = options;
   const socket = (tls === undefined ? connect(port, host) : connectTls({ ...tls, host, port })).setNoDelay(true);
   // A live server answers pings, so a whole session timeout without data means that it is gone.
   if (options.pings !== false)
     socket.setTimeout(timeoutMs, () => socket.destroy(new Error('the server sent nothing for a whole session timeout')));
+  const giveUp = (): void => void socket.destroy(new Error(`no answer within ${welcomeMs} ms`));
+  const silence = welcomeMs === undefined ? undefined : setTimeout(giveUp, welcomeMs).unref();
   let failure: Error | undefined;
   socket.on('error', (error) => (failure = error));
   const ended = new Promise<Error | undefined>((resolve) => socket.once('close', () => resolve(failure)));
@@ -60,6 +67,7 @@ export function connectZooKeeper(options: ZooKeeperLinkOptions): Promise<ZooKeep
       socket.destroy();
     };
     const welcomed = (welcome: ConnectResponse): void => {
+      clearTimeout(silence);
       if (options.pings !== false && welcome.timeoutMs > 0) ping(socket, conversation, welcome.timeoutMs);
       resolve({ welcome, conversation, ended, call, close, drop: () => void socket.destroy() });
     };
