@@ -33,8 +33,6 @@ export interface AcquireRequest {
   readonly body: Readonly<Record<string, unknown>>;
 }
 
-/** The duration of one long poll. */
-const pollMs = 10_000;
 /** The pause after a long poll that has failed, in case a proxy refuses them all. */
 const pollAgainMs = 20;
 const notFree = 'timed out waiting for the lock. Try again.';
@@ -175,7 +173,7 @@ async function poll(
     ({ method: 'POST', path, body: { ...session.fields, request, waitMs, ...wait, ...wanted.body }, signal }) as const;
   for (let isQueued = false; ;) {
     const answer: CallResponse | undefined = isQueued
-      ? await caller.poll({ ...planOf(pollMs), attemptMs: pollMs + 2 * caller.silenceMs })
+      ? await caller.poll(planOf)
       : await caller.call({ ...planOf(0), attemptMs: responseTimeoutMs, untilMs: () => session.deadlineMs });
     // This process may have been paused while the response was in flight, so check the session's deadline before trusting a
     // grant.

@@ -34,6 +34,8 @@ const maxBackoffMs = 500;
 const initialBackoffMs = 10;
 /** After this time without an answer, or twice as long as the last answer took, the next endpoint is asked too. */
 const minSilenceMs = 1000;
+/** Long polls last longer if there are many, because each repetition costs CPU. They stay below the idle timeouts of usual proxies. */
+const [minPollMs, maxPollMs, pollSpacingMs] = [10_000, 25_000, 25];
 /** The HTTP statuses that are retried, because another member or a later attempt may succeed. */
 const retryableStatuses: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
 /** The default reason of an abort costs a stack trace for each request. */
@@ -48,6 +50,7 @@ export class EndpointCaller {
   private readonly send: typeof fetch;
   private readonly slots = new RequestSlots();
   private current = 0;
+  private polls = 0;
   private answerMs = 0;
   private hasAnswer = false;
   /** When the current endpoint last gave a final response, and when a call last began to ask further endpoints. */
@@ -107,9 +110,12 @@ export class EndpointCaller {
     }
   }
 
-  /** Makes one attempt at the current endpoint, and returns undefined unless it succeeds. */
-  async poll(plan: RequestPlan): Promise<CallResponse | undefined> {
+  /** Makes one long poll at the current endpoint, and returns undefined unless it succeeds. */
+  async poll(planOf: (waitMs: number) => Omit<RequestPlan, 'attemptMs'>): Promise<CallResponse | undefined> {
+    const waitMs = Math.min(Math.max(++this.polls * pollSpacingMs, minPollMs), maxPollMs);
+    const plan = { ...planOf(waitMs), attemptMs: waitMs + 2 * this.silenceMs };
     const answer = await this.attempt(this.endpoint, plan);
+    this.polls -= 1;
     plan.signal.throwIfAborted();
     return answer !== undefined && answer.status < 400 ? answer : undefined;
   }
