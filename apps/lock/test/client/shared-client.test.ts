@@ -132,7 +132,7 @@ describe('a silent member', () => {
       .catch((thrown: Error) => thrown);
     expect(error).toMatchObject({ code: 'E_UNAVAILABLE' });
     for (const part of [`${a} (no answer`, `${b} (the connection was re`, `${c} (no answer`])
-      expect(String(error)).toContain(part);
+      expect((error as Error).message).toContain(part);
   });
 
   test('is not assumed because this process was blocked', async () => {
@@ -237,7 +237,8 @@ describe('withLock', () => {
     const [a] = await Promise.all([other.acquire('a'), other.acquire('b')]);
     void pause(600).then(() => a.release());
     const late = one.withLock(['a', 'b'], { timeoutMs: 1000 }, () => undefined);
-    expect(await timed(expect(late).rejects.toMatchObject({ code: 'E_TIMEOUT' }))).toBeLessThan(1300);
+    expect(await timed(codeOf(late))).toBeLessThan(1300);
+    expect(await codeOf(late)).toBe('E_TIMEOUT');
     expect(await codeOf(other.acquire('a', { tryOnly: true }))).toBe('ok');
   });
 

@@ -32,8 +32,8 @@ const kinds: readonly {
     name: 'vote',
     units: 1,
     capacity: 1,
-    async take(client, { tryOnly: _, ...options }) {
-      const leadership = await client.campaign('vote', options);
+    async take(client, options) {
+      const leadership = await client.campaign('vote', options.tryOnly === true ? {} : options);
       return { ...leadership, release: () => leadership.resign() };
     },
   },

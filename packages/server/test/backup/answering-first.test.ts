@@ -11,7 +11,7 @@ async function endpoint(kind: string): Promise<URL> {
     if (kind === 'resets') request.destroy();
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   return new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}/v1/backup`);
 }
 

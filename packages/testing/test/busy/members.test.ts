@@ -255,7 +255,7 @@ test('a leader survives if forwarded mutations fill its window just before its o
     initial: { count: 0, text: '' },
     mutations: { fill: (texts) => void (texts.text = String(++texts.count).padEnd(12_000)) },
   });
-  const limits = { commandBytes: 16_384, core: { windowBytes: 32_768, messageBytes: 16_384 } };
+  const limits = { commandBytes: 16_384, core: { windowBytes: 32_768, messageBytes: 16_384 } as never };
   await using cluster = await testCluster({ state, limits });
   const leader = await cluster.leader();
   await leader.execute({ type: 'fill' });
