@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { HeldLock, LockClient, LockClientError } from '../../src/client/index.ts';
 import { ClientWorld, pause } from '../fixtures/client-world.ts';
 
@@ -69,17 +69,48 @@ class Model {
   }
 }
 
+/** Leaves long polls in a client, which must all move when their member fails. */
+async function parkWaiters(client: LockClient): Promise<void> {
+  const holder = world.client();
+  for (let i = 0; i < 30; i++) {
+    await holder.acquire(`parked ${i}`);
+    client.acquire(`parked ${i}`).catch(() => undefined);
+  }
+}
+
+/** Lets overlapping readers of one client compete with a writer of another. Returns how many reads have passed the writer, up to 60. */
+async function overtakesOfWriter([reader, writer]: readonly LockClient[]): Promise<number> {
+  const state = { reads: 0, isWritten: false };
+  const read = async (delayMs: number): Promise<void> => {
+    await pause(delayMs);
+    for (; !state.isWritten && state.reads < 60; state.reads++) {
+      const lock = await reader?.acquire('hot', { mode: 'shared' });
+      await pause(300);
+      await lock?.release();
+    }
+  };
+  const reading = Promise.all([0, 100, 200].map(read));
+  await pause(250);
+  const lock = await writer?.acquire('hot');
+  state.isWritten = true;
+  await Promise.all([lock?.release(), reading]);
+  return state.reads;
+}
+
 test.each([1, 2, 3, 4])(
   'tasks that share clients behave like tasks with a client each, while members fail (seed %i)',
   async (seed) => {
     const [random, model, stop] = [randomOf(seed), new Model(), new AbortController()];
     const clients = [world.client({ ttlMs: 8000 }), world.client({ ttlMs: 8000 })];
     const [outcomes, counter] = [new Set<string>(), { calls: 0 }];
+    const { urls } = world.listeners;
     const faults = async (): Promise<void> => {
       for (let member = 0; !stop.signal.aborted; member = (member + 1) % 3) {
         await pause(300);
         world.set(member, random() < 0.5 ? 'frozen' : 'stopped');
-        await pause(500 + 2000 * random());
+        const newcomer = world.client({ endpoints: [...urls.slice(member), ...urls] });
+        const served = newcomer.acquire(`own ${++counter.calls}`, { timeoutMs: 2400 }).then(() => newcomer.close());
+        await Promise.all([served.catch(() => model.problems.push('a new client failed')), pause(500 + 2000 * random())]);
         world.set(member, 'up');
       }
     };
@@ -99,15 +130,22 @@ test.each([1, 2, 3, 4])(
       leave();
       if (lock.signal.aborted || !(await lock.release())) model.problems.push(`${kind.name} was lost`);
     };
-    const failing = faults();
+    await parkWaiters(clients[0] as LockClient);
+    const aborts = vi.spyOn(AbortController.prototype, 'abort');
+    onTestFinished(() => aborts.mockRestore());
+    const [failing, writing] = [faults(), overtakesOfWriter(clients)];
     await Promise.all(
       Array.from({ length: 16 }, async (_, task) => {
         for (let i = 0; i < 8; i++) await step(task % 2);
       }),
     );
+    if ((await writing) > 50) model.problems.push('readers starved a writer');
     stop.abort();
     await failing;
-    expect(model.problems).toEqual([]);
+    const counts = new Map<unknown, number>();
+    for (const controller of aborts.mock.contexts) counts.set(controller, (counts.get(controller) ?? 0) + 1);
+    if (Math.max(...counts.values()) > 3) model.problems.push('a request was cancelled again and again');
+    expect([...new Set(model.problems)]).toEqual([]);
     expect([...outcomes].toSorted()).toEqual(['signal E_ABORTED', 'timeoutMs E_TIMEOUT', 'tryOnly E_LOCK_HELD']);
     const fresh = world.client();
     for (const kind of kinds) expect(await (await kind.take(fresh, { timeoutMs: 5000 }, false)).release()).toBe(true);
