@@ -35,7 +35,6 @@ export interface AcquireRequest {
 
 /** The pause after a long poll that has failed, in case a proxy refuses them all. */
 const pollAgainMs = 20;
-const notFree = 'timed out waiting for the lock. Try again.';
 
 /** Acquires a lock; rejects with a `LockClientError`. Only a shared lock is anything else than a `ClientLock`. */
 export async function acquireLock(parts: AcquireDependencies, given: AcquireRequest): Promise<HeldLock> {
@@ -44,6 +43,7 @@ export async function acquireLock(parts: AcquireDependencies, given: AcquireRequ
   const hasNoTime = given.timeoutMs !== undefined && !(given.timeoutMs > 0);
   const wanted = hasNoTime ? { ...given, tryOnly: true } : given;
   const timeoutMs = hasNoTime ? responseTimeoutMs : (given.timeoutMs ?? (given.tryOnly ? responseTimeoutMs : Infinity));
+  const notFree = `timed out waiting for the lock ${JSON.stringify(given.name)}. Try again.`;
   const scope = linked([wanted.signal, parts.sessions.signal]);
   const onTimeout = (): void =>
     scope.abort(

@@ -81,9 +81,10 @@ export class EndpointCaller {
     const all = this.failures.size === 0 ? [[this.endpoint, 'no answer yet'] as const] : [...this.failures];
     const list = all.map(([endpoint, what]) => `${endpoint} (${typeof what === 'string' ? what : what.message})`).join(', ');
     if (all.some(([, what]) => typeof what !== 'string')) return `no member could serve the request: ${list}.`;
+    const hint = list.includes('no answer') ? ' A member also stays silent for some seconds if it has no quorum.' : '';
     // Browsers hide answers from a page whose origin the service does not allow.
     const { origin } = globalThis as { readonly origin?: string };
-    return `no server answered at ${list}. Is the lock service running there${origin === undefined ? '' : `, with --cors ${origin}`}?`;
+    return `no server answered at ${list}. Is the lock service running there${origin === undefined ? '' : `, with --cors ${origin}`}?${hint}`;
   }
 
   /**

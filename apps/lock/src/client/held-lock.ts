@@ -1,3 +1,4 @@
+/// <reference lib="esnext.disposable" preserve="true" />
 import type { ClientSession } from './client-session.ts';
 import { responseTimeoutMs, pathOf, type ResourceKind } from './api-path.ts';
 import type { EndpointCaller } from './endpoint-caller.ts';

@@ -27,7 +27,9 @@ export async function runWithLocks<T>(
   const names = [...new Set((Array.isArray(given) ? given : [given]).map((name) => strictNameOf('withLock', name)))].toSorted();
   if (names.length === 0) throw new LockClientError('E_NAME', 'withLock got no name. Pass at least one.', 'not-applied');
   const isWellFormed = typeof options === 'object' && options !== null && typeof task === 'function';
-  const [problem] = isWellFormed ? optionProblems('acquire', options) : ['other arguments than (name, options, task)'];
+  const problem = isWellFormed
+    ? optionProblems('acquire', options)[0]?.[0]
+    : 'other arguments than (name, options, task). Pass {} for no options';
   if (problem !== undefined) throw new LockClientError('E_OPTIONS', `withLock got ${problem}.`, 'not-applied');
 
   const locks = await acquireAll(acquire, names, options);

@@ -69,10 +69,11 @@ describe('an acquire that times out', () => {
     const text = `E_TIMEOUT: no server answered at ${url} (no answer yet). Is the lock service running there?`;
     expect(await messageOf(newClient({ endpoints: [url] }))).toBe(text.replace('no answer yet', 'ECONNREFUSED'));
     network.delivery = () => 'silent';
-    expect(await messageOf(newClient({ endpoints: [url] }))).toBe(text);
+    const silent = `${text} A member also stays silent for some seconds if it has no quorum.`;
+    expect(await messageOf(newClient({ endpoints: [url] }))).toBe(silent);
     // In a page, browsers hide answers from origins that the service does not allow.
     vi.stubGlobal('origin', 'https://app.example');
-    expect(await messageOf(newClient({ endpoints: [url] }))).toBe(text.replace('?', ', with --cors https://app.example?'));
+    expect(await messageOf(newClient({ endpoints: [url] }))).toBe(silent.replace('?', ', with --cors https://app.example?'));
     vi.unstubAllGlobals();
   });
 
@@ -85,7 +86,7 @@ describe('an acquire that times out', () => {
 
   test('says that the lock was not free if the members answered', async () => {
     await newClient().acquire('x');
-    expect(await messageOf(newClient())).toBe('E_TIMEOUT: timed out waiting for the lock. Try again.');
+    expect(await messageOf(newClient())).toBe('E_TIMEOUT: timed out waiting for the lock "x". Try again.');
   });
 });
 

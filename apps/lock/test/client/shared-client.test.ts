@@ -263,14 +263,18 @@ describe('withLock', () => {
         [[], {}, pause],
         [undefined, {}, pause],
         [[{}], {}, pause],
+        [pause, {}, pause],
+        [Number.NaN, {}, pause],
       ]),
-    ).toEqual(times(3, () => 'E_NAME'));
+    ).toEqual(times(5, () => 'E_NAME'));
     expect(
       await codes([
         ['x', pause],
         ['x', { timeout: 1 }, pause],
         ['x', { timeoutMs: '1' }, pause],
+        ['x', { tryOnly: 'false' }, pause],
+        ['x', { signal: new AbortController() }, pause],
       ]),
-    ).toEqual(times(3, () => 'E_OPTIONS'));
+    ).toEqual(times(5, () => 'E_OPTIONS'));
   });
 });

@@ -241,10 +241,11 @@ describe('an anonymous caller', () => {
 test('the client waits for a node lock, gives up without a trace, checks and releases', async () => {
   const { zk, queued } = await start();
   const client = lockClient({ endpoints: listeners.urls });
+  const other = lockClient({ endpoints: listeners.urls });
   try {
     const holder = await zk.contend('/a/x-lock-');
     const leaving = new AbortController();
-    const first = client.acquireNodeLock('/a', { signal: leaving.signal });
+    const first = other.acquireNodeLock('/a', { signal: leaving.signal });
     const second = client.acquireNodeLock('/a');
     await queued(3);
     leaving.abort();
@@ -256,6 +257,6 @@ test('the client waits for a node lock, gives up without a trace, checks and rel
     expect(await held.release()).toBe(true);
     await queued(0);
   } finally {
-    await client.close();
+    await Promise.all([client.close(), other.close()]);
   }
 });

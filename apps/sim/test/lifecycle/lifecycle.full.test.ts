@@ -102,7 +102,7 @@ test('the advice helps a new machine to whose empty volume another member has wr
 
 test('the checks follow a member that repairs itself on a swapped volume', { timeout: 120_000 }, async () => {
   const marks = ['volumes swapped', 'operator replaced a machine'];
-  expect(await runLifecycleSeeds('zab', 'lifecycle', [1124])).toEqual(expect.arrayContaining(marks));
+  expect(await runLifecycleSeeds('zab', 'lifecycle', [2395])).toEqual(expect.arrayContaining(marks));
 });
 
 test('nodes repair themselves', { timeout: 120_000 }, async () => {
