@@ -75,7 +75,7 @@ describe.skipIf(!installed)(`a page in headless Chromium${installed ? '' : ` —
 
   test('of another origin is told what it lacks', async () => {
     expect(await visited('127.0.0.1')).toBe(
-      `E_TIMEOUT: no server answered at ${url}. Is the lock service running there, with --cors http://127.0.0.1:${site.port}?`,
+      `E_TIMEOUT: no server answered at ${url} (Failed to fetch). Is the lock service running there, with --cors http://127.0.0.1:${site.port}?`,
     );
   });
 });

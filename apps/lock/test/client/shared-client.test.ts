@@ -108,7 +108,12 @@ test('names with one text are one lock, and doubtful arguments cause one warning
     'E_NAME',
     'E_NAME',
   ]);
-  const expected = ['joined by commas', 'the one name "undefined"', 'the one name "[object Object]"', '"timeout"'];
+  const expected = [
+    'joined by commas',
+    'got undefined as its name, so all such calls use the one name "undefined"',
+    'the one name "[object Object]"',
+    '"timeout"',
+  ];
   expect(warn.mock.calls.map(([text]) => text)).toEqual(expected.map((part) => expect.stringContaining(part)));
   warn.mockRestore();
 });
@@ -146,6 +151,20 @@ describe('a silent member', () => {
     expect(world.sent.filter(({ member }) => member !== 0)).toEqual([]);
   });
 
+  test('is not assumed if it answers other calls, although a renewal goes to another member', async () => {
+    const client = world.client();
+    await client.acquire('x');
+    world.slowPath = 'keepalive';
+    for (let i = 0; i < 25; i++, await pause(200)) await client.check('x', 1);
+    expect(world.sent.filter(({ member }) => member !== 0)).toEqual([{ member: 1, path: expect.stringMatching(/keepalive$/u) }]);
+  });
+
+  test('is not looked for while an event stream is open', async () => {
+    await world.client().observe('e')[Symbol.asyncIterator]().next();
+    await pause(2000);
+    expect(world.sent).toHaveLength(1);
+  });
+
   test('is not assumed on a slow link', async () => {
     world.delayMs = 1500;
     const client = world.client({ ttlMs: 60_000 });
@@ -153,6 +172,37 @@ describe('a silent member', () => {
     world.sent.length = 0;
     await client.withLock('y', {}, () => undefined);
     expect(world.sent.map(({ member }) => member)).toEqual([0, 0]);
+  });
+});
+
+describe('a call that no member serves', () => {
+  test('is repeated with pauses, and its outcome is unknown', async () => {
+    for (const member of [0, 1, 2]) world.set(member, 'stopped');
+    await expect(world.client().check('x', 1)).rejects.toMatchObject({ code: 'E_UNAVAILABLE', outcome: 'unknown' });
+    expect(world.sent.length).toBeLessThan(150);
+  });
+
+  test('has the last refusal as its cause', async () => {
+    const refusal = { code: 'E_NO_LEADER', message: 'E_NO_LEADER: none', outcome: 'not-applied' };
+    const client = world.client({ fetch: () => Promise.resolve(Response.json(refusal, { status: 503 })) });
+    await expect(client.check('x', 1)).rejects.toMatchObject({ outcome: 'not-applied', cause: { code: 'E_NO_LEADER' } });
+  });
+
+  test('does not take the JSON of a proxy for an error of the service', async () => {
+    const client = world.client({ fetch: () => Promise.resolve(Response.json({ message: 'no route' }, { status: 404 })) });
+    await expect(client.check('x', 1)).rejects.toThrow(/404/u);
+  });
+
+  test('asks no further member after its deadline', async () => {
+    const asked: string[] = [];
+    const fail = async (url: unknown): Promise<Response> => {
+      asked.push(String(url));
+      await pause(900);
+      throw new TypeError('reset');
+    };
+    const endpoints = times(20, (i) => `http://member${i}`);
+    expect(await codeOf(world.client({ endpoints, fetch: fail }).check('x', 1))).toBe('E_UNAVAILABLE');
+    expect(asked.length).toBeLessThan(14);
   });
 });
 
