@@ -54,6 +54,14 @@ describe('readers that share a client', () => {
     expect((await writer).token).toBeGreaterThan(outer.token);
   });
 
+  test.each([true, false])('that release together all report whether the lock was still held (%s)', async (isHeld) => {
+    const client = world.client();
+    const locks = await Promise.all(times(2, () => client.acquire('x', shared)));
+    if (!isHeld) await forceRelease('x');
+    world.slowPath = 'check';
+    expect(await Promise.all(locks.map((lock) => lock.release()))).toEqual([isHeld, isHeld]);
+  });
+
   test('go on soon after the writer has given up', async () => {
     const client = world.client();
     await client.acquire('x', shared);
