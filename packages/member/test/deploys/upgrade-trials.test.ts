@@ -132,3 +132,12 @@ describe('a trial', () => {
     ).toBeUndefined();
   });
 });
+
+it("a lone voter's second run of an upgrade waits for no other timer", async () => {
+  const cluster = await new Deployed({ state: first }, ['a']).start();
+  await cluster.send('a', { email: null });
+  await cluster.close('a');
+  await cluster.world.run((await cluster.open('a', { state: repaired })).ready());
+  await cluster.advance(15);
+  expect(cluster.versions()).toEqual([2]);
+});

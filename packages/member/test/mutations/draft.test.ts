@@ -145,3 +145,7 @@ describe('a draft', () => {
       expect(use).toThrow('after its mutation');
   });
 });
+
+it.each([[[1, 2]], [{ a: 1, b: 2 }]])('a patch that keeps more members than %j has is refused', (kept) => {
+  expect(() => applyWrites([['a', ['kept'], [[1, 2]]]], { kept }, directStore)).toThrow('has too few members');
+});
