@@ -110,12 +110,12 @@ describe.skipIf(lacksChromium)('the playground', () => {
   });
 
   test('applies a fault by hand to all lanes, and its link gives the trace hashes of the command line', async () => {
-    const page = await open(`${url}#seconds=3&loss=2&regions=2&distance=5&at=1900`, {
+    const page = await open(`${url}#seconds=3&loss=2&regions=2&distance=5&at=2400`, {
       permissions: ['clipboard-read', 'clipboard-write'],
     });
     const [leaders, hashes] = [await texts(page, '.leaders'), await texts(page, '.hashes td')];
     await click(page, 'Apply now');
-    await shows(page, '.notes').toEqual(leaders.map((text) => `1.900 s Killed ${text.slice(0, 2)}`));
+    await shows(page, '.notes').toEqual(leaders.map((text) => `2.400 s Killed ${text.slice(0, 2)}`));
     await page.getByLabel('Kind of fault').selectOption('partition');
     await page.getByRole('checkbox', { name: 'leader' }).uncheck();
     await page.getByRole('checkbox', { name: 'n1' }).check();
