@@ -63,7 +63,7 @@ describe('the copy', () => {
     await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
     onTestFinished(() => void silent.close());
     const endpoints = `127.0.0.1:${(silent.address() as { port: number }).port},127.0.0.1:${port}`;
-    expect(await through(endpoints, '--now').ended).toMatch(/no answer within 1000 ms.*later writes are NOT in the copy/su);
+    expect(await through(endpoints, '--now').ended).toMatch(/no answer within 1000 ms.*Copied the tree/su);
   });
 
   test('has a subtree with its quota and its ancestors, and counts ephemeral znodes as deleted', async () => {
