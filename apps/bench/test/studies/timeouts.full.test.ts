@@ -12,9 +12,11 @@ test('a longer timeout trades needless elections and traffic for a slower recove
   expect(short?.idle?.elections).toBeGreaterThan(0);
   expect(long?.idle?.elections).toBe(0);
   // Each of 90 heartbeats is a request to two followers, and their responses. Pauses delay some.
-  expect(long?.idle?.messages).toBeGreaterThan(0.8 * 360);
+  // Each member also probes both peers every second, and more often after a pause.
+  const probes = 3 * 2 * 2 * 60;
+  expect(long?.idle?.messages).toBeGreaterThan(0.8 * 360 + probes);
   // Six entries record the time. Each is replicated and committed, and makes the members report their progress to each other.
-  expect(long?.idle?.messages).toBeLessThan(1.02 * 360 + 6 * 18);
+  expect(long?.idle?.messages).toBeLessThan(1.02 * 360 + 6 * 18 + 1.3 * probes);
   expect(Math.max(...(short?.recoveriesMs as number[]))).toBeLessThan(Math.min(...(long?.recoveriesMs as number[])));
   expect(stdout).toMatch(/Raft had no needless election in 1 minute with a timeout of 2000\sms/u);
 });
