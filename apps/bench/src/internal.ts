@@ -10,3 +10,4 @@ export { cpuSecondsOf } from './systems/cluster/process-cpu.ts';
 export { medianInterval } from './measure/statistics/median-interval.ts';
 export { typicalRatio } from './measure/statistics/paired-ratio.ts';
 export { GrpcConnection } from './measure/load/grpc-connection.ts';
+export { areSyncsDelayed, parseSyncDelay, runWithSyncDelay } from './systems/disk/sync-delay.ts';

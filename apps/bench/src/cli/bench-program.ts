@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { mergeCommand, remoteCommand } from '../remote/remote-commands.ts';
 import { Refusal } from '../studies/virtual/study.ts';
 import { virtualStudies } from '../studies/virtual/studies.ts';
@@ -11,14 +12,18 @@ import { overwrittenFiles } from './overwritten-files.ts';
 import { reportCommand } from './report-command.ts';
 import { scorecardCommand } from './scorecard-command.ts';
 import { studyCommand } from './study-command.ts';
-import { internalExit, usageExit } from './exit-codes.ts';
+import { internalExit, unavailableExit, usageExit } from './exit-codes.ts';
 import type { CommandIo } from './command-io.ts';
 import { versusCommand } from './versus-command.ts';
 import { ignoredFlags } from './ignored-flags.ts';
+import { syncDelaySetting } from './run-settings.ts';
+import { areSyncsDelayed, runWithSyncDelay } from '../systems/disk/sync-delay.ts';
 
 /** Runs the command that `argv` names, and returns its exit code. */
 export async function benchProgram(argv: readonly string[], io: CommandIo): Promise<number> {
   const line = parseCommandLine(argv, io.version);
+  const { syncDelayMs } = 'values' in line ? syncDelaySetting(line.values) : {};
+  if (syncDelayMs !== undefined && !areSyncsDelayed(syncDelayMs)) return delayedCommand(syncDelayMs, argv, io);
   if ('values' in line) for (const note of ignoredFlags(line)) io.stderr(`${note}\n`);
   const clashes = 'values' in line ? overwrittenFiles(line.values, line.operands ?? []) : [];
   for (const problem of clashes) io.stderr(`${problem}\n`);
@@ -63,4 +68,13 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
     io.stderr(`E_INTERNAL: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
     return internalExit;
   }
+}
+
+/** Runs the command again with delayed syncs. The calibration and all systems then inherit the same disk. */
+async function delayedCommand(delayMs: number, argv: readonly string[], io: CommandIo): Promise<number> {
+  const program = fileURLToPath(new URL('../../bin/quorate-bench.mjs', import.meta.url));
+  const outcome = await runWithSyncDelay(delayMs, [program, ...argv]);
+  if (typeof outcome === 'number') return outcome;
+  io.stderr(`E_SYNC_DELAY: --sync-delay cannot work here: ${outcome}. Without the flag, --directory can name a slower disk.\n`);
+  return unavailableExit;
 }

@@ -13,6 +13,7 @@ import {
   shardsFlags,
   versusFlags,
 } from './flag-tables.ts';
+import { parseSyncDelay } from '../systems/disk/sync-delay.ts';
 import { listProblems } from './list-problems.ts';
 import { storageNames, transportNames } from '../config/part-names.ts';
 
@@ -106,7 +107,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
       'Real processes show what idle and busy groups cost beside plain members, and how long the death of a node stops writes. Virtual',
       'time shows latency between regions, the loss of a region, and a node that joins. The default run takes about five minutes.',
       'With 100 busy groups, the plain members need 2.5 GB of disk, and over 2 200 open files in each process.',
-      exits.replace(', 69 a program is missing', ''),
+      exits,
       '',
       'Example: quorate-bench groups --json groups.json --html groups.html',
       'Example: quorate-bench groups --protocols raft --parts processes --groups 5000',
@@ -119,7 +120,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
     notes: [
       'Real processes show the CPU of writes and transfers, how long the death of a node stops them, and the memory of 3 and 6 nodes.',
       'Virtual time shows latency between regions, conflicts, splits and the locks of a lost router. The default run takes minutes.',
-      exits.replace(', 69 a program is missing', ''),
+      exits,
       '',
       'Example: quorate-bench shards --json shards.json --html shards.html',
     ],
@@ -131,7 +132,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
     notes: [
       'Throughput under each load is compared with the capacity measured just before it, and recovery is measured 5 s after it.',
       'Memory is compared with the peak for as many writes under a sustainable load. Clusters have three members with data on disk.',
-      'Exit codes: 0 success, 64 usage, 70 internal error, 74 file error, 130 interrupted.',
+      'Exit codes: 0 success, 64 usage, 69 a program is missing, 70 internal error, 74 file error, 130 interrupted.',
       '',
       'Example: quorate-bench overload --protocols raft --requests txn --repeats 1',
     ],
@@ -191,6 +192,7 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
     wrong.push(`E_FLAG_CONFLICT: ${chosen.map((one) => `--${one}`).join(' and ')} contradict each other. Give one of them.`);
   wrong.push(...flags.flatMap((flag) => listProblems(flag, values.get(flag.name))));
   wrong.push(...flags.flatMap((flag) => sweepProblems(flag, values.get(flag.name))));
+  wrong.push(...syncDelayProblems(values, given.values.has('hosts')));
   if (name === 'compare') wrong.push(...contradictions(values), ...simulatedConflicts(values, [...given.values.keys()]));
   if (values.get('matrix') === true) wrong.push(...matrixConflicts(values, [...given.values.keys()]));
   if (name === 'groups' && Number(values.get('busy-groups')) > Number(values.get('groups')))
@@ -204,6 +206,16 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
 export function listOf(values: ReadonlyMap<string, FlagValue>, name: string): readonly string[] {
   const value = values.get(name);
   return Array.isArray(value) ? (value as readonly string[]) : [];
+}
+
+function syncDelayProblems(values: ReadonlyMap<string, FlagValue>, hasHosts: boolean): string[] {
+  const text = String(values.get('sync-delay') ?? '0');
+  const delayMs = parseSyncDelay(text);
+  if (delayMs === undefined)
+    return [`E_FLAG_VALUE: --sync-delay must be a time from 0ms to 100ms, such as 2ms or 0.5ms, not "${text}".`];
+  return delayMs > 0 && hasHosts
+    ? ['E_FLAG_CONFLICT: --sync-delay slows only this machine, and not --hosts. Leave one of them out.']
+    : [];
 }
 
 function contradictions(values: ReadonlyMap<string, FlagValue>): string[] {
@@ -224,9 +236,10 @@ function contradictions(values: ReadonlyMap<string, FlagValue>): string[] {
 /** Rejects what one table of all combinations has no room for. */
 function matrixConflicts(values: ReadonlyMap<string, FlagValue>, given: readonly string[]): string[] {
   const load = 'members in-flight key-bytes value-bytes keys election-timeout heartbeat-interval';
-  const used = `matrix ${load} repeats seconds slices warm-up hang-timeout seed summary directory json html markdown csv`.split(
-    ' ',
-  );
+  const used =
+    `matrix ${load} repeats seconds slices warm-up hang-timeout seed summary directory sync-delay json html markdown csv`.split(
+      ' ',
+    );
   const problems = given.flatMap((name) => {
     if (!used.includes(name)) return `E_FLAG_CONFLICT: --${name} cannot be combined with --matrix. Leave one of them out.`;
     return listOf(values, name).length > 1 ? `E_FLAG_CONFLICT: --matrix cannot sweep --${name}. Give one value.` : [];
@@ -269,7 +282,18 @@ function simulatedConflicts(values: ReadonlyMap<string, FlagValue>, given: reado
 /** Rejects flags that belong to another mode of `versus`: `--all` and `--embedded` have their own loads and flags. */
 function scorecardConflicts(values: ReadonlyMap<string, FlagValue>, given: readonly string[]): string[] {
   if (values.get('embedded') === true) {
-    const taken = ['embedded', 'protocol', 'in-flight', 'rounds', 'starts', 'slice-ms', 'seed', 'quick', 'directory'];
+    const taken = [
+      'embedded',
+      'protocol',
+      'in-flight',
+      'rounds',
+      'starts',
+      'slice-ms',
+      'seed',
+      'quick',
+      'directory',
+      'sync-delay',
+    ];
     const unused = given.filter((name) => ![...taken, 'json', 'html', 'markdown', 'csv'].includes(name));
     return unused.map((name) => `E_FLAG_CONFLICT: --${name} cannot be combined with --embedded. Leave it out.`);
   }

@@ -29,13 +29,22 @@ const csv: FlagDefinition = {
   help: 'also write one row per round or trial to this file, as CSV',
 };
 
-const folder: FlagDefinition = {
-  name: 'directory',
-  kind: 'text',
-  default: tmpdir(),
-  placeholder: 'DIR',
-  help: "directory on the disk to measure, for the members' data; the bench removes its files afterwards",
-};
+const disk: readonly FlagDefinition[] = [
+  {
+    name: 'directory',
+    kind: 'text',
+    default: tmpdir(),
+    placeholder: 'DIR',
+    help: "directory on the disk to measure, for the members' data; the bench removes its files afterwards",
+  },
+  {
+    name: 'sync-delay',
+    kind: 'text',
+    default: '0ms',
+    placeholder: 'TIME',
+    help: 'simulate a slower disk: every sync of every system waits this long, such as 2ms; needs Linux and a C compiler',
+  },
+];
 const quick: FlagDefinition = {
   name: 'quick',
   kind: 'switch',
@@ -73,7 +82,7 @@ const inFlight = integer('in-flight', { default: 64, min: 1, max: 100_000 }, 'op
 export const calibrateFlags: readonly FlagDefinition[] = [
   integer('seconds', { default: 2, min: 1, max: 600 }, 'seconds per measurement'),
   { ...quick, help: 'half a second per measurement' },
-  folder,
+  ...disk,
   ...outputs,
 ];
 
@@ -165,7 +174,7 @@ export const compareFlags: readonly FlagDefinition[] = [
   quick,
   short,
   summary,
-  folder,
+  ...disk,
   ...outputs,
   csv,
 ];
@@ -196,7 +205,7 @@ export const groupsFlags: readonly FlagDefinition[] = [
   { ...inFlight, default: '256', help: 'writes in flight, over all groups' },
   { ...seed, help: 'random seed for the order within rounds, and for virtual time' },
   { ...quick, help: 'a first look with a tenth of the groups and 3 short rounds' },
-  folder,
+  ...disk,
   ...outputs,
   csv,
 ];
@@ -212,7 +221,7 @@ export const shardsFlags: readonly FlagDefinition[] = [
   { ...inFlight, default: '256', help: 'calls in flight, over all real nodes' },
   { ...seed, help: 'random seed for the order within rounds, and for virtual time' },
   { ...quick, help: 'a first look with 16 partitions, 16 MiB and 3 short rounds' },
-  folder,
+  ...disk,
   ...outputs,
   csv,
 ];
@@ -225,7 +234,7 @@ export const overloadFlags: readonly FlagDefinition[] = [
   { name: 'kill-leader', kind: 'switch', default: 'true', help: 'also kill the leader under a load of 3 times the capacity' },
   { ...repeats, default: '3', help: 'number of rounds; the table shows their medians' },
   { ...seconds, default: '8', help: 'duration of each load, in seconds' },
-  folder,
+  ...disk,
   outputs[0] as FlagDefinition,
   csv,
 ];
@@ -313,7 +322,7 @@ export const versusFlags: readonly FlagDefinition[] = [
   ...scorecardFlags,
   seed,
   { ...quick, help: 'a first look in a few minutes, too short to rank; with --all a tenth of the keys, watchers and leases' },
-  folder,
+  ...disk,
   ...outputs,
   csv,
 ];

@@ -9,9 +9,11 @@ import { terminalReport } from '../report/terminal.ts';
 import { overloadFormat } from '../report/result/overload.ts';
 import type { OverloadRound } from '../report/result/overload.ts';
 import { listOf } from './command-line.ts';
-import { unwritableFiles } from './run-command.ts';
+import { refuseDirectory, unwritableFiles } from './run-command.ts';
 import { filesExit, interruptedExit } from './exit-codes.ts';
 import type { CommandIo } from './command-io.ts';
+import { syncDelaySetting } from './run-settings.ts';
+import { typicalSyncMs } from '../measure/calibrate/sync-times.ts';
 import { provenanceOf } from './provenance.ts';
 import { writeFiles } from './write-report.ts';
 import { overloadRows } from '../report/csv/csv-rows.ts';
@@ -33,6 +35,13 @@ export async function overloadCommand(
   const unwritable = unwritableFiles(values);
   for (const problem of unwritable) io.stderr(`${problem}\n`);
   if (unwritable.length > 0) return filesExit;
+  const directory = String(values.get('directory'));
+  let syncMs: number;
+  try {
+    syncMs = typicalSyncMs(directory);
+  } catch (error) {
+    return refuseDirectory(error, directory, io);
+  }
   const children = new ChildProcesses();
   const removeHandlers = io.onInterrupt(() => children.interrupt());
   const startedAt = new Date(io.wallMs()).toISOString();
@@ -57,6 +66,8 @@ export async function overloadCommand(
     provenance,
     startedAt,
     interrupted,
+    syncMs,
+    ...syncDelaySetting(values),
     rounds,
   } as const;
   io.stdout(terminalReport(overloadReport(result), io.isTerminal ? io.columns() : defaultColumns));

@@ -44,10 +44,7 @@ export async function runCommand(options: MeasuringCommand, io: CommandIo): Prom
   try {
     directory = mkdtempSync(join(parent, 'quorate-bench-'));
   } catch (error) {
-    io.stderr(
-      `E_DIRECTORY: ${textOf(error)} (--directory ${parent}). Use an existing, writable directory.${writableFolderAdvice(error)}\n`,
-    );
-    return filesExit;
+    return refuseDirectory(error, parent, io);
   }
   const children = new ChildProcesses();
   const removeHandlers = io.onInterrupt(() => children.interrupt());
@@ -59,6 +56,14 @@ export async function runCommand(options: MeasuringCommand, io: CommandIo): Prom
     removeHandlers();
     await removeTemporary(directory);
   }
+}
+
+/** Prints why the folder of `--directory` is unusable, and returns the exit code. */
+export function refuseDirectory(error: unknown, parent: string, { stderr }: CommandIo): number {
+  stderr(
+    `E_DIRECTORY: ${textOf(error)} (--directory ${parent}). Use an existing, writable directory.${writableFolderAdvice(error)}\n`,
+  );
+  return filesExit;
 }
 
 /** Returns an error for each output file whose folder is not writable, so that the user learns of it before a long run. */

@@ -1,5 +1,6 @@
 import type { FlagValue } from '@quorate/server/service';
 import { numbersOf } from '../studies/distance/distance-flags.ts';
+import { parseSyncDelay } from '../systems/disk/sync-delay.ts';
 import type { RankingLimits, RunSettings } from '../report/result/bench-result.ts';
 
 const limits: RankingLimits = {
@@ -12,6 +13,12 @@ const limits: RankingLimits = {
 /** V8 optimizes code by how often it has run, so a warm-up of equal time would leave the slower systems colder. */
 const equalWork = { operations: 30_000, windowSeconds: 0.05 };
 
+/** Returns the delay of a validated `--sync-delay`, in the form that results store. */
+export function syncDelaySetting(values: ReadonlyMap<string, FlagValue>): Pick<RunSettings, 'syncDelayMs'> {
+  const syncDelayMs = parseSyncDelay(String(values.get('sync-delay'))) ?? 0;
+  return syncDelayMs > 0 ? { syncDelayMs } : {};
+}
+
 /** Builds the run settings from the flags. A flag that the command does not have gets a neutral default. */
 export function runSettings(values: ReadonlyMap<string, FlagValue>): RunSettings {
   const number = (name: string, absent: number): number => Number(values.get(name) ?? absent);
@@ -21,6 +28,7 @@ export function runSettings(values: ReadonlyMap<string, FlagValue>): RunSettings
   return {
     quick,
     ...(matrix && { matrix }),
+    ...syncDelaySetting(values),
     members: numbersOf(values, 'members')[0] ?? 3,
     repeats: number('repeats', 0),
     measureSeconds: number('seconds', 0),

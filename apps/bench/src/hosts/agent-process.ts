@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import type { Writable } from 'node:stream';
 import { removeTemporary } from '@quorate/storage-file/internal';
 import { machineInfo } from '../measure/calibrate/machine-info.ts';
+import { typicalSyncMs } from '../measure/calibrate/sync-times.ts';
 import { RequestChild } from '../measure/child/request-child.ts';
 import { replyTo } from '../measure/child/serve-requests.ts';
 import type { Request } from '../measure/child/serve-requests.ts';
@@ -40,7 +41,7 @@ const handlers: Agent = {
     cleaner = spawn('sh', ['-c', cleanUpScript, 'sh', root], { detached: true, stdio: ['pipe', 'inherit', 'inherit'] }).stdin;
     const [port = 0] = await freePorts(1);
     await once(createServer((socket) => socket.destroy()).listen(port, address), 'listening');
-    return { machine: machineInfo(root), port };
+    return { machine: machineInfo(root), syncMs: typicalSyncMs(root), port };
   },
   read: (path) => readFile(path, 'utf8'),
   connectTimeMs,

@@ -8,7 +8,11 @@ import type { MemberPlan } from '../systems/processes/member-process.ts';
 export interface Agent {
   build(): string;
   /** Creates the run's folder, and listens on a port for `connectTimeMs`. The agent exits after `silenceMs` without a request. */
-  open(plan: { directory: string | undefined; address: string; silenceMs: number }): Promise<{ machine: Machine; port: number }>;
+  open(plan: {
+    directory: string | undefined;
+    address: string;
+    silenceMs: number;
+  }): Promise<{ machine: Machine; syncMs: number; port: number }>;
   read(path: string): Promise<string>;
   connectTimeMs(to: { address: string; port: number }): Promise<number>;
   plan(): Promise<Omit<MemberPlan, 'name'>>;

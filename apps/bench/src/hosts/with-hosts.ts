@@ -35,13 +35,13 @@ export function withHosts(run: BenchRun, options: HostsOptions, measure: () => P
     const readCpu = () => Promise.all(remotes.map(({ agent }) => agent.ask('cpu', undefined)));
     run.hosts = { remotes, readCpu, warn, measured: [], isLost: false };
     const { hosts } = run;
-    for (const { entry, port, machine } of opened) {
+    for (const { entry, port, machine, syncMs } of opened) {
       const { name, address } = entry;
       const roundTripsMs = await Promise.all([
         connectTimeMs({ address, port }),
         ...remotes.map(({ agent }) => agent.ask('connectTimeMs', { address, port })),
       ]).catch(unfit(entry, 'This machine and all hosts must reach its TCP ports 10000 to 24999'));
-      hosts.measured.push({ name, address, machine, roundTripsMs });
+      hosts.measured.push({ name, address, machine, syncMs, roundTripsMs });
       if (isVolatile(machine.fileSystem)) warn(`The data of ${name} is in memory, so syncs cost nothing. Set its "directory"`);
     }
     let isOver = false;

@@ -28,6 +28,7 @@ import { checkPerfSection, machineSection, missingId, missingSection } from './s
 import { simulatedCommits, simulatedFailovers, simulatedRegions, simulatedRemainders } from './sections/simulated-tables.ts';
 import { simulatedFindings } from './sections/simulated-findings.ts';
 import { throughputSection } from './sections/throughput.ts';
+import { diskSection, simulatedDiskId } from './sections/disk.ts';
 import { timersId, timersSection } from './sections/timers.ts';
 import { studyDocument } from './studies/study-reports.ts';
 import { protocolName, protocolsByName } from './systems.ts';
@@ -51,10 +52,10 @@ export function reportDocument(source: ReportSource): ReportDocument {
   const page = baseline
     ? changesDocument(source, baseline)
     : resultsDocument({ ...source, ...(measured && { measured: withJointVerdicts(measured) }) });
-  return {
-    ...page,
-    sections: [timersSection(source), ...page.sections, provenanceSection(source)].flatMap((section) => section ?? []),
-  };
+  const disk = measured && diskSection(measured);
+  // A reader must learn of a simulated disk before the first figure.
+  const body = disk?.id === simulatedDiskId ? [disk, ...page.sections] : [...page.sections, disk];
+  return { ...page, sections: [timersSection(source), ...body, provenanceSection(source)].flatMap((section) => section ?? []) };
 }
 
 function resultsDocument(source: ReportSource): ReportDocument {
@@ -106,9 +107,12 @@ function ownDocument(measured: BenchResult): ReportDocument | undefined {
   return measured.scorecard && scorecardDocument(measured, measured.scorecard);
 }
 
-/** Keeps only the warning about timers, the faults, the summary and the list of what was not measured. */
+/** Keeps only the warnings about timers and the disk, the faults, the summary and the list of what was not measured. */
 export function answersOnly(document: ReportDocument): ReportDocument {
-  return { ...document, sections: document.sections.filter(({ id }) => [timersId, faultsId, answerId, missingId].includes(id)) };
+  return {
+    ...document,
+    sections: document.sections.filter(({ id }) => [timersId, simulatedDiskId, faultsId, answerId, missingId].includes(id)),
+  };
 }
 
 /** Removes the empty columns from a section's tables. */

@@ -55,6 +55,13 @@ test.skipIf(lacks.shebangs)('E_PROGRAM: installing the named program resolves it
   expect(await run('versus', '--directory', folder)).toMatchObject({ exit: interrupted });
 });
 
+test('E_DIRECTORY of overload', async () => {
+  expect(await run('overload', '--directory', absent)).toEqual({
+    exit: 74,
+    stderrText: expect.stringMatching(/^E_DIRECTORY: /u),
+  });
+});
+
 test('E_FILE of overload: a missing folder is reported before measuring, a folder given as the file afterwards', async () => {
   const overload = (json: string) => run('overload', '--directory', folder, '--json', json);
   expect((await overload(join(absent, 'overload.json'))).stderrText).toMatch(

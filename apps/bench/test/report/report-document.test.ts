@@ -298,5 +298,5 @@ test('a calibration alone is a report, too', () => {
   const result: BenchResult = { ...sample, command: 'calibrate', ...nothing };
   const document = reportDocument({ measured: result });
   expect(document.title).toBe('Calibration of this machine');
-  expect(document.sections.map(({ id }) => id)).toEqual(['doubts', 'calibration', 'machine']);
+  expect(document.sections.map(({ id }) => id)).toEqual(['doubts', 'calibration', 'machine', 'disk']);
 });

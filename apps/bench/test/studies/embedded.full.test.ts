@@ -9,7 +9,7 @@ import { EmbeddedCluster } from '../../src/studies/versus/embedded/embedded-clus
 import { quorateLibrary } from '../../src/studies/versus/embedded/libraries.ts';
 import type { Library } from '../../src/studies/versus/embedded/libraries.ts';
 import { runEmbedded } from '../../src/studies/versus/embedded/run-embedded.ts';
-import { quietRun } from '../fixtures/bench-run.ts';
+import { quietRun, shortSettings } from '../fixtures/bench-run.ts';
 import { sampleResult } from '../fixtures/sample-result.ts';
 
 // The Go libraries take over a minute to build, so embedded.nightly.ts runs them. ZAB takes their place here.
@@ -50,6 +50,14 @@ it('gives no figure for commands that only the leader has applied', async () => 
   } finally {
     await cluster.close();
   }
+});
+
+it('gives no figure for a library that is faster than its delayed syncs', async () => {
+  // The setting alone delays nothing, and a slice of 100 ms completes a command within the member's timeout of 30 s.
+  const run = quietRun(directory, shortSettings({ syncDelayMs: 60_000 }));
+  await runEmbedded(run, { ...plan, depths: [1], libraries: () => Promise.resolve([quorateLibrary('raft')]) });
+  expect(run.notMeasured).toMatchObject([{ why: expect.stringContaining('does not wait for its syncs') }]);
+  expect(run.embedded?.samples).toEqual([]);
 });
 
 it('reports the output of a member that exits', async () => {

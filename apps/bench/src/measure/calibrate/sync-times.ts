@@ -42,3 +42,8 @@ export function syncTimes(
   const sum = times.reduce((all, one) => all + one, 0);
   return { segment, bytes, p50Ms, p99Ms: quantile(times, 0.99), syncsPerSecond: (times.length * 1000) / sum };
 }
+
+/** Returns the median time of a small write and its sync, for a run that has no calibration. */
+export function typicalSyncMs(directory: string): number {
+  return syncTimes(directory, { segment: 'recycled', bytes: 512, durationMs: 100 }).p50Ms;
+}

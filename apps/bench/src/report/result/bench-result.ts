@@ -89,6 +89,8 @@ export interface RunSettings {
   readonly quick: boolean;
   /** True for `compare --matrix`. */
   readonly matrix?: boolean;
+  /** The milliseconds that `--sync-delay` added to every sync. Absent without a delay. */
+  readonly syncDelayMs?: number;
   readonly members: number;
   readonly repeats: number;
   /** The duration of one measurement, excluding its warm-up. */

@@ -22,6 +22,8 @@ export interface MeasuredHost {
   readonly name: string;
   readonly address: string;
   readonly machine: Machine;
+  /** The median time of a small write and its sync. Absent in older results. */
+  readonly syncMs?: number;
   /** The time of a TCP handshake with it: from the load generator, and then from each host. */
   readonly roundTripsMs: readonly number[];
 }

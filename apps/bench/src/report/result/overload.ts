@@ -12,6 +12,10 @@ export interface OverloadResult {
   readonly provenance?: Provenance;
   readonly startedAt: string;
   readonly interrupted: boolean;
+  /** The median time of a small write and its sync. Absent in older results. */
+  readonly syncMs?: number;
+  /** The milliseconds that `--sync-delay` added to every sync. Absent without a delay. */
+  readonly syncDelayMs?: number;
   readonly rounds: readonly OverloadRound[];
 }
 

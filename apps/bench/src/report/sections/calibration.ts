@@ -59,7 +59,7 @@ function otherTable({ loopback, codec, eventLoopTurnUs }: Calibration): Block {
 }
 
 /** Selects the calibration that best matches the journal, which writes small batches to recycled segments. */
-function journalSync({ sync }: Calibration): Calibration['sync'][number] | undefined {
+export function journalSync({ sync }: Calibration): Calibration['sync'][number] | undefined {
   const recycled = sync.filter(({ segment }) => segment === 'recycled');
   return recycled.toSorted((a, b) => a.bytes - b.bytes)[0] ?? sync[0];
 }

@@ -2,13 +2,14 @@ import { columns, prose } from '../../report/document.ts';
 import type { ReportDocument, Row } from '../../report/document.ts';
 import type { OverloadResult, OverloadRound } from '../../report/result/overload.ts';
 import { median } from '../../measure/statistics/median.ts';
+import { diskSentence } from '../../report/sections/disk.ts';
 import { provenanceBlocks } from '../../report/sections/provenance.ts';
 
 const percent = (share: number): string => (Number.isFinite(share) ? `${Math.round(share * 100)} %` : 'n/a');
 const rate = (perSecond: number): string => perSecond.toFixed(perSecond < 100 ? 1 : 0);
 
 /** Builds the overload report, with one row of medians per load. */
-export function overloadReport({ rounds, interrupted, provenance }: OverloadResult): ReportDocument {
+export function overloadReport({ rounds, interrupted, provenance, syncMs, syncDelayMs }: OverloadResult): ReportDocument {
   const groups = new Map<string, OverloadRound[]>();
   for (const round of rounds) {
     const { protocol, request, factor, leaderKilled } = round;
@@ -39,6 +40,7 @@ export function overloadReport({ rounds, interrupted, provenance }: OverloadResu
       '5 s later: throughput relative to a cluster that was not overloaded, measured at the same time. Memory: the peak of a member, relative to ' +
         'its peak for as many writes under a sustainable load; n/a if too few were committed.',
     ),
+    ...(syncMs === undefined ? [] : [prose(diskSentence(syncMs, syncDelayMs))]),
     ...(interrupted ? [prose('The command was interrupted, so the remaining loads are missing.')] : []),
   ];
   const sections = [

@@ -42,7 +42,7 @@ export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }:
     const slices = libraries.length * asked.depths.length;
     progress.expect(starts, 3 + (2 * libraries.length * asked.warmUpCommands) / commandsPerSecond);
     progress.expect(asked.rounds, slices * (asked.sliceMs / 1000 + 0.2));
-    const sides = libraries.map((library) => sideOf(library, run.directory, result));
+    const sides = libraries.map((library) => sideOf(library, run, result));
     await runRounds(sides, {
       children: run.children,
       progress,
@@ -56,7 +56,7 @@ export async function runEmbedded(run: BenchRun, { libraries: build, ...asked }:
   });
 }
 
-function sideOf(library: Library, directory: string, result: Result): Side<Slice> {
+function sideOf(library: Library, { directory, settings }: BenchRun, result: Result): Side<Slice> {
   const { name, configuration } = library;
   return {
     name,
@@ -78,10 +78,16 @@ function sideOf(library: Library, directory: string, result: Result): Side<Slice
           for (const inFlight of result.depths.slice(1)) await fifths(5, inFlight);
           await fifths(4, first);
         },
-        measure: async ({ pass }) => ({
-          start,
-          ...(await cluster.measure({ inFlight: at(result.depths, pass), ms: result.sliceMs })),
-        }),
+        async measure({ pass }) {
+          const inFlight = at(result.depths, pass);
+          const slice = await cluster.measure({ inFlight, ms: result.sliceMs });
+          // Little's law gives the mean time of a command, which includes a sync if the library is durable.
+          if ((inFlight * slice.seconds * 1000) / slice.operations < (settings.syncDelayMs ?? 0))
+            throw new Error(
+              `${name} acknowledged commands in less time than a delayed sync takes, so it does not wait for its syncs`,
+            );
+          return { start, ...slice };
+        },
         pids: () => cluster.pids,
       };
     },
