@@ -3,14 +3,18 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
+  areSyncsDelayed,
   ChildProcesses,
   cpuSecondsOf,
   median,
   medianInterval,
+  parseSyncDelay,
   runRounds,
+  runWithSyncDelay,
   seededRandom,
   typicalRatio,
 } from '@quorate/bench/internal';
+import { refuse } from './flags.mjs';
 
 export { median, quantile } from '@quorate/bench/internal';
 export { createCluster, LargeTable, serviceProgram } from '@quorate/processes';
@@ -28,6 +32,15 @@ export function main(run) {
   console.error(`Node ${process.version}; ${availableParallelism()} cores, load ${loadavg()[0]}`);
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, interrupt);
   return scope(run);
+}
+
+/** With a delay such as `2ms`, runs the script again as `quorate-bench --sync-delay` would, and exits with the script's code. */
+export async function delaySyncs(text) {
+  const delayMs = parseSyncDelay(text) ?? refuse(`--sync-delay takes a time of at most 100ms, such as 2ms, not "${text}".`);
+  if (delayMs === 0) return;
+  if (areSyncsDelayed(delayMs)) return console.log(`The disk's speed is simulated: every sync waits ${delayMs} ms.`);
+  const outcome = await runWithSyncDelay(delayMs, process.argv.slice(1));
+  process.exit(typeof outcome === 'number' ? outcome : refuse(`--sync-delay cannot work here: ${outcome}.`));
 }
 
 /** Works like `main`, for a part of a script. */

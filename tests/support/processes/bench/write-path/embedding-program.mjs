@@ -1,6 +1,8 @@
 // A program that embeds a member or a node of any release. `GET /?inFlight=N&count=N` makes so many writes in this process.
+// With `&retry`, a write that fails is repeated.
 import { createServer } from 'node:http';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 
 const { checkout, kind, port, tunesHeap, ...options } = JSON.parse(process.argv[2]);
@@ -22,6 +24,20 @@ const open = {
     return { isCaller: () => member.status().ready, write: () => member.execute(command) };
   },
 
+  /** Each caller has a group, which the first node creates. */
+  async groups() {
+    const counter = { name: 'counter', initial: { total: 0 }, apply: (state) => ++state.total };
+    const node = await openNode({ ...options, region: options.name, machines: { counter } });
+    const groups = [];
+    let created = Promise.resolve();
+    const create = (caller) =>
+      (created = created.then(() => node.createGroup(`g${caller}`, { machine: 'counter', placement: { survive: 'region' } })));
+    return {
+      isCaller: () => options.name === 'n1',
+      write: async (caller) => (await (groups[caller] ??= create(caller))).execute({}),
+    };
+  },
+
   async space() {
     const counted = { apply: (old, text) => ({ record: { writes: (old?.writes ?? 0) + 1, text }, reply: true }) };
     const node = await openNode({ ...options, records: { counted } });
@@ -35,10 +51,12 @@ const open = {
 const { isCaller, write } = await open[kind]();
 let calls = 0;
 
-async function load(inFlight, count) {
+const writeUntilDone = (caller, call) => write(caller, call).catch(() => sleep(5).then(() => writeUntilDone(caller, call)));
+
+async function load(inFlight, count, send) {
   let left = count;
   const keepWriting = async (_, caller) => {
-    for (let call = calls; left-- > 0; call++) await write(caller, call);
+    for (let call = calls; left-- > 0; call++) await send(caller, call);
   };
   await Promise.all(Array.from({ length: inFlight }, keepWriting));
   calls += Math.ceil(count / inFlight);
@@ -47,7 +65,7 @@ async function load(inFlight, count) {
 createServer(({ url }, response) => {
   const query = new URL(url, 'http://localhost').searchParams;
   if (!query.has('count')) return void response.end(String(isCaller()));
-  return void load(Number(query.get('inFlight')), Number(query.get('count'))).then(
+  return void load(Number(query.get('inFlight')), Number(query.get('count')), query.has('retry') ? writeUntilDone : write).then(
     () => response.end(),
     (error) => response.writeHead(500).end(String(error)),
   );

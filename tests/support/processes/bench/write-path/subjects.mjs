@@ -10,7 +10,7 @@ import { keepSending } from '../http-load.mjs';
 const program = fileURLToPath(new URL('embedding-program.mjs', import.meta.url));
 
 /** The callers are in the leader of a member, and in all three nodes of a space. */
-async function openEmbedded(own, { checkout, nodeFlags, tunesHeap }, kind, inFlight) {
+export async function openEmbedded(own, { checkout, nodeFlags, tunesHeap }, kind, inFlight) {
   const command = (plan, { name, clientPort: port, directory }) => {
     const members = Object.fromEntries(plan.members.map((other) => [other.name, `tcp://127.0.0.1:${other.peerPort}`]));
     return [
@@ -33,7 +33,7 @@ async function openEmbedded(own, { checkout, nodeFlags, tunesHeap }, kind, inFli
     const response = await fetch(`${url}/?inFlight=${Math.ceil(inFlight / callers.length)}&count=${count / callers.length}`);
     if (!response.ok) throw new Error(`a write has failed: ${await response.text()}`);
   };
-  return { members: cluster.members, call: (count) => Promise.all(callers.map((caller) => writeAt(caller, count))) };
+  return { members: cluster.members, callers, call: (count) => Promise.all(callers.map((caller) => writeAt(caller, count))) };
 }
 
 async function openService(own, { checkout, nodeFlags, isProfiled, folder }, name) {
