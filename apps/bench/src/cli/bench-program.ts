@@ -73,7 +73,7 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
 /** Runs the command again with delayed syncs. The calibration and all systems then inherit the same disk. */
 async function delayedCommand(delayMs: number, argv: readonly string[], io: CommandIo): Promise<number> {
   const program = fileURLToPath(new URL('../../bin/quorate-bench.mjs', import.meta.url));
-  const outcome = await runWithSyncDelay(delayMs, [program, ...argv]);
+  const outcome = await runWithSyncDelay(delayMs, [...process.execArgv, program, ...argv]);
   if (typeof outcome === 'number') return outcome;
   io.stderr(`E_SYNC_DELAY: --sync-delay cannot work here: ${outcome}. Without the flag, --directory can name a slower disk.\n`);
   return unavailableExit;

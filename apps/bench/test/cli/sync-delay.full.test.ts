@@ -13,6 +13,7 @@ import { runWithSyncDelay } from '../../src/systems/disk/sync-delay.ts';
 // A busy machine only adds time, so these tests assert lower bounds alone.
 
 const program = fileURLToPath(new URL('../../bin/quorate-bench.mjs', import.meta.url));
+const isLinux = process.platform === 'linux';
 let folder = '';
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'quorate-bench-test-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
@@ -27,27 +28,31 @@ async function bench(words: string, { env = {}, signal }: { env?: NodeJS.Process
   return { code: code as number, stdout: stdout.replaceAll(/\s+/gu, ' '), stderr };
 }
 
-test.runIf(process.platform === 'linux' && (hasProgram('etcd') || process.env['CI'] === 'true'))(
-  'the calibration, Quorate and etcd all wait, and the report says so first',
+test.runIf(isLinux)('the calibration waits, and the report says so first', async () => {
+  const ended = await bench('calibrate --quick --sync-delay 20ms');
+  expect(ended).toMatchObject({ code: 0 });
+  const { calibration } = JSON.parse(readFileSync(join(folder, 'result.json'), 'utf8')) as BenchResult;
+  expect(calibration?.sync.map(({ p50Ms }) => p50Ms >= 20)).toEqual(Array.from({ length: 6 }, () => true));
+  expect(ended.stdout).toMatch(/^DISK A small write and its sync took [\d.]+ ms .* is simulated: every sync .* waited 20 ms/u);
+});
+
+test.runIf(isLinux && (hasProgram('etcd') || process.env['CI'] === 'true'))(
+  'every put to Quorate and to etcd waits',
   async () => {
-    const ended = await bench('versus --sync-delay 20ms --quick --in-flight 1 --repeats 1 --seconds 1 --warm-up 1');
-    expect(ended).toMatchObject({ code: 0 });
-    const { calibration, cells } = JSON.parse(readFileSync(join(folder, 'result.json'), 'utf8')) as BenchResult;
-    expect(calibration?.sync.map(({ p50Ms }) => p50Ms >= 20)).toEqual(Array.from({ length: 6 }, () => true));
-    expect(new Set(cells.map(({ system }) => system.product))).toEqual(new Set(['quorate', 'etcd']));
-    for (const { latency } of cells) expect(latency.p50Ms).toBeGreaterThan(20);
-    expect(ended.stdout).toMatch(/^DISK A small write and its sync took [\d.]+ ms .* is simulated: every sync .* waited 20 ms/u);
+    const [script, file] = [fileURLToPath(new URL('../fixtures/fastest-puts.mjs', import.meta.url)), join(folder, 'times.json')];
+    expect(await runWithSyncDelay(50, [script, file])).toBe(0);
+    expect((JSON.parse(readFileSync(file, 'utf8')) as number[]).map((ms) => ms >= 50)).toEqual([true, true]);
   },
 );
 
-test.runIf(process.platform === 'linux')('a signal ends the delayed command, which reports and cleans up', async () => {
+test.runIf(isLinux)('a signal ends the delayed command, which reports and cleans up', async () => {
   const { code, stdout } = await bench('calibrate --sync-delay 1ms', { signal: 'SIGTERM' });
   expect(code).toBe(130);
   expect(stdout).toMatch(/simulated.*interrupted/iu);
   expect(readdirSync(folder).filter((name) => name.startsWith('quorate-'))).toEqual([]);
 });
 
-test.runIf(process.platform === 'linux')('fsync waits too, and a write with O_DSYNC or O_SYNC cannot escape', async () => {
+test.runIf(isLinux)('fsync waits too, and a write with O_DSYNC or O_SYNC cannot escape', async () => {
   const script = `
     const [fs, assert, path] = [require('fs'), require('assert'), process.argv[1]];
     const file = fs.openSync(path, 'w');
@@ -63,5 +68,5 @@ test.runIf(process.platform === 'linux')('fsync waits too, and a write with O_DS
 test('without a compiler the flag is refused with the reason, and nothing is measured', async () => {
   const { code, stdout, stderr } = await bench('calibrate --sync-delay 2ms', { env: { PATH: folder } });
   expect({ code, stdout }).toEqual({ code: 69, stdout: '' });
-  expect(stderr).toMatch(process.platform === 'linux' ? /^E_SYNC_DELAY: .*there is no cc in the PATH/u : /only Linux/u);
+  expect(stderr).toMatch(isLinux ? /^E_SYNC_DELAY: .*there is no cc in the PATH/u : /only Linux/u);
 });

@@ -39,7 +39,7 @@ export async function delaySyncs(text) {
   const delayMs = parseSyncDelay(text) ?? refuse(`--sync-delay takes a time of at most 100ms, such as 2ms, not "${text}".`);
   if (delayMs === 0) return;
   if (areSyncsDelayed(delayMs)) return console.log(`The disk's speed is simulated: every sync waits ${delayMs} ms.`);
-  const outcome = await runWithSyncDelay(delayMs, process.argv.slice(1));
+  const outcome = await runWithSyncDelay(delayMs, [...process.execArgv, ...process.argv.slice(1)]);
   process.exit(typeof outcome === 'number' ? outcome : refuse(`--sync-delay cannot work here: ${outcome}.`));
 }
 

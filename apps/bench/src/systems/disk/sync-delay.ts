@@ -32,7 +32,7 @@ export async function runWithSyncDelay(delayMs: number, argv: readonly string[])
     const launcher = join(folder, 'delay-syncs');
     const problem = build(launcher);
     if (problem !== undefined) return problem;
-    const child = spawn(launcher, [String(Math.round(delayMs * 1000)), process.execPath, ...process.execArgv, ...argv], {
+    const child = spawn(launcher, [String(Math.round(delayMs * 1000)), process.execPath, ...argv], {
       stdio: 'inherit',
       env: { ...process.env, [marker]: String(delayMs) },
     });
