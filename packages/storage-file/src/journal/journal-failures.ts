@@ -3,8 +3,8 @@ import type { Failure, Index } from '@quorate/interface';
 import { metVersion } from '../format/batch-format.ts';
 
 /**
- * The failure for damage that recovery must not repair by guessing (INTERNALS.md). It names the file, the position and the affected
- * entries.
+ * The failure for damage that recovery must not repair by guessing (docs/internals/layouts.md). It names the file, the position and
+ * the affected entries.
  */
 export function corrupt(
   location: { path: string; offset: number; after: Index | undefined; upTo?: Index | undefined },

@@ -2,7 +2,7 @@ import { sharedFlagsHeading } from './flag-reference.ts';
 import { type Finding, isCode, lineAt, type SourceFile } from '../source-file.ts';
 
 const pages =
-  /^(?:README\.md|\.changeset\/README\.md|CONTRIBUTING\.md|SECURITY\.md|INTERNALS\.md|tests\/README\.md|docs\/.+\.md|(?:packages|apps|tests\/support|tests|tooling)\/[^/]+\/[^/]+\.md)$/u;
+  /^(?:README\.md|\.changeset\/README\.md|CONTRIBUTING\.md|SECURITY\.md|tests\/README\.md|docs\/.+\.md|(?:packages|apps|tests\/support|tests|tooling)\/[^/]+\/[^/]+\.md)$/u;
 /** A shell block, or code within a line. */
 const shown = /(?<=^```sh\n)[\s\S]*?(?=^```$)|`[^`\n]+`/gmu;
 /** The flags that every command has. */
