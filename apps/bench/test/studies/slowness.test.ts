@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { faultMaps } from '../../src/report/answer/under-faults.ts';
 import { htmlReport } from '../../src/report/html/html-report.ts';
 import { markdownReport } from '../../src/report/markdown.ts';
 import { reportDocument } from '../../src/report/report-document.ts';
@@ -57,6 +58,14 @@ test.each([
     expect(text).toContain(`time to heal ${expected}`);
     expect(text).toContain('This healing is the runtime’s');
   }
+});
+
+test('a slow leader does not score 100 %, but a slow follower does', () => {
+  const cellOf = (slowness: SlownessFigures) =>
+    faultMaps({ faults: studyOf(slowness), measured: undefined, exact: undefined })[0]?.rows[0]?.cells[0];
+  expect(cellOf({ medianMs: 360, healMs: 6500 })).toMatchObject({ text: 'slow', level: 2 });
+  expect(cellOf({ medianMs: 360, healMs: null })).toMatchObject({ text: 'slow', level: 3 });
+  expect(cellOf({ medianMs: 6 })).toMatchObject({ text: '100\u00A0%', level: 0 });
 });
 
 test('a result without the figures of slowness is rendered without them', () => {

@@ -55,16 +55,17 @@ export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
 
 function heatFigures(cell: FaultCell, isOwnLoad: boolean): Pick<HeatCell, 'text' | 'detail' | 'more' | 'level'> {
   const [share, pauseMs] = [medianOf(cell, 'availability'), medianOf(cell, 'pauseMs')];
-  // A slow leader stops no write, so the share alone would paint it as harmless.
+  // A slow leader stops no write, so the share alone would score and paint it as harmless.
   const healMs = healTimes(cell.runs)[cell.runs.length >> 1];
   const level = [
     pauseMs > 100 || healMs !== undefined,
-    share < 1 || healMs === Infinity,
-    share < 0.75,
+    share < 1 || healMs !== undefined,
+    share < 0.75 || healMs === Infinity,
     share < stoppedShare,
   ].filter(Boolean).length;
   // A share is not rounded up to 100 %.
-  const text = percentage(share < 1 ? Math.min(Math.round(share * 100), 99) / 100 : 1);
+  const score = percentage(share < 1 ? Math.min(Math.round(share * 100), 99) / 100 : 1);
+  const text = healMs === undefined ? score : share < 1 ? `${score} and slow` : 'slow';
   const served = isOwnLoad ? `, ${rate(medianOf(cell, 'operationsPerSecond'))}, p99 ${duration(medianOf(cell, 'p99Ms'))}` : '';
   const slowness = Object.entries({ 'median latency': latencyText(cell.runs), 'time to heal': healText(cell.runs) });
   const more = Object.fromEntries(slowness.filter(([, value]) => value !== ''));
