@@ -5,8 +5,8 @@ export const startHelp = `npm start [-- flags]
 
 Sets everything up, builds, and compares Raft, Multi-Paxos and ZAB: first in virtual time, also under faults, with the same figures on every
 machine, then as real processes on this one (a key-value store and a lock service, whose clusters take turns in short slices, and a
-leader that is killed). It takes about two minutes after the build, prints a summary, and writes a report to report/: a page (HTML),
-Markdown and JSON. The first protocol also runs over ZeroMQ.
+leader that is killed). It takes about two minutes after the build, prints a summary that ends with the protocol to take, and writes
+a report to report/: a page (HTML), Markdown and JSON. The first protocol also runs over ZeroMQ.
 
   --protocol P     only this protocol: raft, multi-paxos or zab; several with commas
   --matrix         all 18 combinations of protocol, transport and storage instead, in five minutes

@@ -25,6 +25,5 @@ await runMain(async () => {
   const { code } = await run(process.execPath, [bench, ...command], { cwd: root, env });
   if (code > 1) return code;
   process.stdout.write(`\nThe report: ${files.map((file) => relative(process.cwd(), file)).join(', ')}\n`);
-  process.stdout.write('All of it in the terminal: npm start -- --verbose\n');
   return code;
 });

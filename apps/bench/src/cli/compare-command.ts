@@ -23,7 +23,7 @@ import { runCommand } from './run-command.ts';
 import { runSettings } from './run-settings.ts';
 import { protocolSystems } from './study-command.ts';
 import type { CommandIo } from './command-io.ts';
-import { printFirstAnswer } from './write-report.ts';
+import { printFaultMaps } from './write-report.ts';
 import { runSteps, virtualCommand } from './virtual-command.ts';
 import { compareBriefly, compareSimulated } from '../studies/simulated/compare-simulated.ts';
 import { Refusal } from '../studies/virtual/study.ts';
@@ -76,7 +76,7 @@ export async function compareCommand(
     // Virtual time occupies the cores, so no cluster may be measured at the same time.
     if (isLocal && config !== undefined) await simulateSystems(run, simulation);
     await addShortFaults(run, { ...short, systems: config?.systems ?? protocolSystems(values) });
-    if (run.faults !== undefined && !run.children.interrupted) printFirstAnswer(run.faults, run.progress, io);
+    if (run.faults !== undefined) printFaultMaps(run.faults, run.progress, io);
     if (isLocal && config === undefined) run.simulated = await runSteps(run, compareBriefly(io.version), 8);
     await runCompare(run, options);
   };

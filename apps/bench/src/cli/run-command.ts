@@ -50,7 +50,8 @@ export async function runCommand(options: MeasuringCommand, io: CommandIo): Prom
   const removeHandlers = io.onInterrupt(() => children.interrupt());
   try {
     const { result, exit } = await resultOf(options, { io, directory, children });
-    if (!writeReport({ measured: result }, result, options.values, io)) return filesExit;
+    const hasPrintedMaps = result.faults !== undefined;
+    if (!writeReport({ measured: result }, result, options.values, { ...io, hasPrintedMaps })) return filesExit;
     return exit;
   } finally {
     removeHandlers();

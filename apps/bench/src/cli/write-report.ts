@@ -10,9 +10,7 @@ import type { CommandIo } from './command-io.ts';
 import { csvRows } from '../report/csv/csv-rows.ts';
 import { csvText } from '../report/csv/csv-text.ts';
 import type { Progress } from '../measure/progress.ts';
-import { headline } from '../report/answer/headline.ts';
 import { faultMaps } from '../report/answer/under-faults.ts';
-import { prose } from '../report/document.ts';
 import type { FaultStudy } from '../report/result/fault-study.ts';
 
 /** The report's width if the output is not a terminal. */
@@ -20,17 +18,21 @@ const defaultColumns = 120;
 
 /**
  * Prints the report, and writes the files that `--json`, `--html`, `--markdown` and `--csv` name; `json` is the content of the JSON
- * file. Prints an error and returns false if a file could not be written.
+ * file. Prints an error and returns false if a file could not be written. `hasPrintedMaps` says that {@link printFaultMaps} has run.
  */
 export function writeReport(
   source: ReportSource,
   json: unknown,
   values: ReadonlyMap<string, FlagValue>,
-  { stdout, stderr, isTerminal, columns }: CommandIo,
+  { stdout, stderr, isTerminal, columns, hasPrintedMaps = false }: CommandIo & { readonly hasPrintedMaps?: boolean },
 ): boolean {
   const document = reportDocument(source);
   const width = isTerminal ? columns() : defaultColumns;
-  stdout(terminalReport(values.get('summary') === true ? answersOnly(document) : document, width));
+  const sections = (values.get('summary') === true ? answersOnly(document) : document).sections.map((section) => ({
+    ...section,
+    blocks: section.blocks.filter(({ kind }) => !hasPrintedMaps || kind !== 'heat-map'),
+  }));
+  stdout(terminalReport({ ...document, sections }, width));
   const texts = {
     json: () => `${JSON.stringify(json, undefined, 1)}\n`,
     html: () => htmlReport(document),
@@ -40,15 +42,10 @@ export function writeReport(
   return writeFiles(texts, values, stderr);
 }
 
-/** Prints the headline and the heat maps, so that the user need not wait for the real processes. */
-export function printFirstAnswer(faults: FaultStudy, progress: Progress, { stdout, isTerminal, columns }: CommandIo): void {
-  const source = { faults, measured: undefined, exact: undefined };
-  const blocks = [
-    ...headline(source).map(prose),
-    ...faultMaps(source),
-    prose('Real processes follow, and then the whole report.'),
-  ];
-  const sections = [{ id: 'first-answer', heading: 'First answer, from virtual time', brief: true, blocks }];
+/** Prints the heat maps, so that the user has something to read while the real processes run. */
+export function printFaultMaps(faults: FaultStudy, progress: Progress, { stdout, isTerminal, columns }: CommandIo): void {
+  const blocks = faultMaps({ faults, measured: undefined, exact: undefined });
+  const sections = [{ id: 'fault-maps', heading: 'Under faults, in virtual time', brief: true, blocks }];
   // A note ends the line of the progress bar.
   progress.note('');
   stdout(`${terminalReport({ title: '', subtitle: '', sections }, isTerminal ? columns() : defaultColumns)}\n`);

@@ -31,6 +31,8 @@ export interface Prose {
 export interface Lesson {
   readonly kind: 'lesson';
   readonly sentences: readonly string[];
+  /** True if the sentences say what to take. A terminal prints them last, because only its last lines stay in view. */
+  readonly isAnswer?: boolean;
 }
 
 /** A question that is answered by bar charts. Every output format shows it. */

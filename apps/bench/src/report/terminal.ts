@@ -1,18 +1,36 @@
 import { cellText, heatTable } from './document.ts';
-import type { Block, Column, ReportDocument, Row, Section, Table } from './document.ts';
+import type { Block, Column, ReportDocument, Row, Table } from './document.ts';
 import { choicesText, questionText } from './terminal-answer.ts';
 
+/** The answer is wrapped for the smallest usual screen, also in a log. */
+const answerColumns = 80;
+
 /**
- * Renders the main sections of a report as text that is `columnCount` columns wide, but at least 40. The text ends with a line
- * feed.
+ * Renders the main sections of a report as text that is `columnCount` columns wide, but at least 40. The answer comes last, and the
+ * text ends with a line feed.
  */
 export function terminalReport({ sections }: ReportDocument, columnCount: number): string {
   const width = Math.max(40, columnCount);
-  const parts = sections.filter(({ brief }) => brief).flatMap((section) => sectionParts(section, width));
+  const shown = sections.filter(({ brief }) => brief);
+  const answer = shown.flatMap(({ blocks }) => blocks.filter(isAnswer));
+  const parts = [
+    ...shown.flatMap(({ heading, blocks }) =>
+      sectionParts(
+        heading,
+        blocks.filter((block) => !isAnswer(block)),
+        width,
+      ),
+    ),
+    ...sectionParts('Answer', answer, Math.min(width, answerColumns)),
+  ];
   return `${parts.join('\n\n')}\n`;
 }
 
-function sectionParts({ heading, blocks }: Section, width: number): readonly string[] {
+function isAnswer(block: Block): boolean {
+  return block.kind === 'lesson' && block.isAnswer === true;
+}
+
+function sectionParts(heading: string, blocks: readonly Block[], width: number): readonly string[] {
   const parts = blocks.flatMap((block) => blockParts(block, width));
   return parts.length === 0 ? [] : [clipped(clean(heading.toUpperCase()), width), ...parts];
 }

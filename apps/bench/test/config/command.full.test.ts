@@ -51,6 +51,7 @@ it("measures the guide's config with real processes and in virtual time", async 
   expect(groups[0]?.byPart?.map(({ part }) => part)).toEqual(['protocol', 'storage']);
   expect(simulatedSystems?.rows.map(({ system }) => system)).toEqual(['raft', 'no pre-vote']);
   expect(stdout).toMatch(/Do writes go on under faults, with 3 members\?\nfault +raft +no pre-vote\n/u);
+  expect(stdout.match(/with 3 members\?|Take raft:/gu)).toEqual(['with 3 members?', 'Take raft:']);
   expect(stdout).toMatch(/small segments +raft +tcp +storage of small segments +kept all writes in 1 kill/u);
 }, 120_000);
 

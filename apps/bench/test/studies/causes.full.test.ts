@@ -50,8 +50,8 @@ test('every difference between the built-in cores has a note, and every note a d
 });
 
 test('the headline names no winner for a rare partition', () => {
-  expect(text).toContain('For ordinary use, take Raft or Multi-Paxos: no system does better outside partial partitions.');
-  expect(text).toContain('take Multi-Paxos: no other system does better under any of these faults.');
+  expect(text).toContain('Take Raft: no other system does better outside partial network partitions, and it is the default.');
+  expect(text).toContain('Take Multi-Paxos instead if links between your members can fail one by one');
   expect(text).toContain(
     'Only a stale follower reaches a quorum (5 members): writes stop with Raft and ZAB, because of the protocol.',
   );

@@ -74,7 +74,9 @@ async function run(command: string): Promise<void> {
   const started = start(command);
   // `npm start` ends with 1 where its report has a gap because the machine was busy.
   expect([0, 1], started.output).toContain(await started.ended);
-  expect(started.output).toMatch(/^The report: report\/report\.html|^[1-9]\d* passed, 0 failed$/mu);
+  const ending =
+    command === 'npm start' ? /\nANSWER\n(?:.{0,80}\n){2,21}The report: report\/report\.html/u : /^[1-9]\d* passed, 0 failed$/mu;
+  expect(started.output).toMatch(ending);
 }
 
 /** Resolves with the first line that matches. Rejects where the command ends without one. */

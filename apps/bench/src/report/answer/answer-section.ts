@@ -20,12 +20,14 @@ import { disturbedSentence } from './inconclusive.ts';
 export function answerSection(source: AnswerSource, whole: AnswerSource['measured'] = source.measured): Section | undefined {
   const { faults } = source;
   const choices = [choicesOf(source) ?? []].flat();
+  const all = { ...source, measured: whole };
+  const speed = [speedSentence(all), disturbedSentence(source)].flatMap((sentence) => sentence ?? []);
   const first =
     faults === undefined || faults.systems.length === 0
       ? []
-      : [...lesson(headline(source)), ...faultMaps(source), prose(termsText(faults)), ...choices];
+      : [...lesson([...headline(all), ...speed], true), ...faultMaps(source), prose(termsText(faults)), ...choices];
   const questions = [speedQuestion, latencyQuestion, costQuestion, pauseQuestion, regionsQuestion].flatMap(
-    (ask) => ask({ ...source, measured: whole }) ?? [],
+    (ask) => ask(all) ?? [],
   );
   const pictures = first.length === 0 ? [...questions, ...choices] : questions;
   if (first.length + pictures.length === 0) return undefined;
@@ -33,8 +35,7 @@ export function answerSection(source: AnswerSource, whole: AnswerSource['measure
     costSentence,
     distanceSentence,
     sweepSentence,
-    () => speedSentence({ ...source, measured: whole }),
-    disturbedSentence,
+    () => (first.length === 0 ? speed : []),
     durabilitySentence,
     measuredPauseSentence,
     regionsSentence,
@@ -51,8 +52,8 @@ export function answerSection(source: AnswerSource, whole: AnswerSource['measure
   return { id: answerId, heading: 'Summary', brief: true, blocks };
 }
 
-function lesson(sentences: readonly string[]): readonly Block[] {
-  return sentences.length === 0 ? [] : [{ kind: 'lesson', sentences }];
+function lesson(sentences: readonly string[], isAnswer = false): readonly Block[] {
+  return sentences.length === 0 ? [] : [{ kind: 'lesson', sentences, ...(isAnswer && { isAnswer }) }];
 }
 
 /** Names the systems of a config that are not durable. */

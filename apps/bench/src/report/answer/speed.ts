@@ -7,7 +7,7 @@ import type { AnswerSource } from './answer-source.ts';
 import { contestsOf } from './contests.ts';
 import type { Contest } from './contests.ts';
 import { inconclusiveText, isResolved, lackingRounds, speedRatios } from './inconclusive.ts';
-import { flaggedName } from '../systems.ts';
+import { flaggedName, protocolName } from '../systems.ts';
 
 /** Builds the chart of speed under a stable leader. */
 export function speedQuestion({ measured, exact }: AnswerSource): Question | undefined {
@@ -100,6 +100,19 @@ function differencesIn(contest: Contest): readonly string[] {
   const costlier = losersOf(contest, 'memberCpuSeconds', 'higher');
   return costlier.map(
     ({ name, winner, ratio }) => `${name} needs ${percentage(ratio - 1)} more CPU time per ${operation} than ${winner}${setting}`,
+  );
+}
+
+/** Names a system once for each contest in which another has significantly higher throughput. The names are those of the study of faults. */
+export function slowerSystems(measured: AnswerSource['measured']): readonly string[] {
+  const nameOf: Contest['nameOf'] = ({ system }) => system.name ?? protocolName(system.protocol);
+  // A slower transport or storage must not count against a protocol.
+  const setupOf: Contest['nameOf'] = ({ system }) => (system.name === undefined ? `${system.transport} ${system.storage}` : '');
+  return (measured === undefined ? [] : contestsOf(measured)).flatMap((contest) =>
+    [...new Set(contest.cells.map(setupOf))].flatMap((setup) => {
+      const cells = contest.cells.filter((cell) => setupOf(cell) === setup);
+      return losersOf({ ...contest, cells, nameOf }, 'operationsPerSecond', 'lower').map(({ name }) => name);
+    }),
   );
 }
 
