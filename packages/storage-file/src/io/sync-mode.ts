@@ -55,7 +55,9 @@ export function createSyncGauge(
   cpuWaitMs: () => number = () => 0,
   share?: LoopShare,
 ): SyncGauge {
-  const recent = new Float64Array(recentCount);
+  /** For each recent sync, 1 if it took less than `fastMs`. */
+  const recent = new Uint8Array(recentCount);
+  let fastCount = 0;
   let seen = 0;
   let averageMs = 0;
   let sinceMs = 0;
@@ -78,7 +80,10 @@ export function createSyncGauge(
       const perUnitMs = durationMs / Math.max(bytes / unitBytes, 1);
       const counted = Math.min(perUnitMs, limits.slowMs * outlier);
       averageMs += (counted - averageMs) * weight;
-      recent[seen++ % recentCount] = perUnitMs;
+      const position = seen++ % recentCount;
+      const wasFast = Number(perUnitMs < limits.fastMs);
+      fastCount += wasFast - (recent[position] as number);
+      recent[position] = wasFast;
       share?.record(durationMs, bytes, mode === 'inline' ? elapsedMs : 0, nowMs);
       const takesTooMuch = share?.isTooLarge === true;
       if (mode === 'inline') {
@@ -92,7 +97,7 @@ export function createSyncGauge(
       // Durations in the pool include the wait for the event loop, so a busy loop looks like a slow disk. The lower quartile is
       // used because that wait does not affect it.
       if (seen < recentCount || nowMs - sinceMs < quarantineMs || takesTooMuch) return durationMs;
-      if ((recent.toSorted()[recentCount / 4] as number) < limits.fastMs) enter('inline', nowMs);
+      if (fastCount > recentCount / 4) enter('inline', nowMs);
       return durationMs;
     },
   };

@@ -2,12 +2,16 @@ import { Worker } from 'node:worker_threads';
 import { at } from '@quorate/interface';
 import type { CallReport, FileCall, FileCalls, Finished } from './file-calls.ts';
 import { journalThreadSource } from './journal-thread-source.ts';
+import { createWriteSlot, holdsWrite, wake } from './write-slot.ts';
+import type { WriteSlot } from './write-slot.ts';
 
 /** A larger write is cut short, and its caller continues it. Only the pages of a buffer that were used take memory. */
 const bufferBytes = 8_388_608;
 
 /** A growable buffer gets its own memory mapping, so it is page-aligned, as O_DIRECT requires. The ES2023 types lack the option. */
 const GrowableBuffer = SharedArrayBuffer as new (bytes: number, options: { maxByteLength: number }) => SharedArrayBuffer;
+
+const syncSucceeded = { error: null };
 
 interface Job {
   readonly call: FileCall;
@@ -32,6 +36,9 @@ export class JournalThread implements FileCalls {
   readonly #jobs: Job[] = [];
   readonly #spareBuffers: Buffer[] = [];
   #worker: Worker | undefined;
+  #slot: WriteSlot | undefined;
+  /** The buffer that the thread has kept from the latest write in a message. */
+  #slotBuffer: Buffer | undefined;
   #isReady = false;
   /** Deno's descriptors may belong to one thread, and a worker would escape Node's permission model. */
   #isUsable = !('Deno' in globalThis) && (process as Partial<NodeJS.Process>).permission === undefined;
@@ -63,12 +70,15 @@ export class JournalThread implements FileCalls {
   #start(): void {
     let cause = 'it has exited';
     try {
+      const workerData = (this.#slot = createWriteSlot());
       // The application's flags and preloaded modules stay out of the thread. Files that it has opened must outlive it.
-      this.#worker = new Worker(journalThreadSource, { eval: true, execArgv: [], env: {}, trackUnmanagedFds: false });
+      this.#worker = new Worker(journalThreadSource, { workerData, eval: true, execArgv: [], env: {}, trackUnmanagedFds: false });
     } catch (error) {
       return this.#exited((error as Error).message);
     }
-    this.#worker.on('message', (answer: Answer | 'ready') => (answer === 'ready' ? this.#begin() : this.#answered(answer)));
+    this.#worker.on('message', (answer: Answer | number | 'ready') =>
+      answer === 'ready' ? this.#begin() : this.#answered(answer),
+    );
     this.#worker.on('error', (error: Error) => (cause = error.message));
     this.#worker.on('exit', () => this.#exited(cause));
   }
@@ -93,17 +103,28 @@ export class JournalThread implements FileCalls {
       if (part.length > 0) job.buffer.fill(part, bytes, bytes + part.length);
       bytes += part.length;
     }
-    this.#post({ name, args: [fd, bytes, position, job.buffer.buffer], thenSync: bytes < bufferBytes ? thenSync : undefined });
+    const synced = bytes < bufferBytes ? thenSync : undefined;
+    // The thread looks at the slot before its messages, so only a job without predecessors may use the slot.
+    if (this.#slot !== undefined && synced !== undefined && this.#jobs.length === 1 && job.buffer === this.#slotBuffer) {
+      const { write } = this.#slot;
+      [write[0], write[1], write[2], write[3]] = [fd, bytes, position, synced];
+      return wake(this.#slot, holdsWrite);
+    }
+    this.#slotBuffer = job.buffer;
+    this.#post({ name, args: [fd, bytes, position, job.buffer.buffer], thenSync: synced });
   }
 
   #post(message: object | null): void {
+    // The count must include the message before the thread can finish that message.
+    if (this.#slot !== undefined) wake(this.#slot, 1);
     this.#worker?.postMessage(message, []);
   }
 
-  #answered(answer: Answer): void {
+  #answered(answer: Answer | number): void {
     const { call, done, buffer } = at(this.#jobs.splice(0, 1), 0);
     if (buffer !== undefined) this.#spareBuffers.push(buffer);
     if (this.#jobs.length === 0 && this.#ended === undefined) this.#worker?.unref();
+    if (typeof answer === 'number') return done(null, this.#slot?.write[1], { diskMs: answer, sync: syncSucceeded });
     const { error, result } = answer;
     if (!(result instanceof Uint8Array)) return done(error, result, answer);
     const [, target, offset] = call.args as [number, Uint8Array, number];
@@ -114,7 +135,7 @@ export class JournalThread implements FileCalls {
   /** The calls of a thread that has died fail, because a sync that is repeated may succeed although the first has lost data. */
   #exited(cause: string): void {
     const hadBegun = this.#isReady;
-    this.#worker = undefined;
+    this.#worker = this.#slot = this.#slotBuffer = undefined;
     this.#isReady = false;
     if (!hadBegun) {
       this.#isUsable = false;

@@ -127,8 +127,10 @@ class NodeDisk implements Disk {
     const pages = direct?.pagesFor(offset, chunks, bytes);
     const bypass = pages && direct;
     const headBytes = bypass === undefined ? 0 : offset % pageBytes;
+    const isInline = this.#gauge.mode === 'inline' && bytes <= smallBytes && (bypass === undefined || !open.grown);
     const began = performance.now();
-    if (bypass !== undefined) this.#cpuWait.mark(began);
+    // Another thread measures its own waits.
+    if (isInline && bypass !== undefined) this.#cpuWait.mark(began);
     const finish: Finished<number> = (error, count, report) => {
       this.#settle(open);
       const written = error ? 0 : Math.max(0, count - headBytes);
@@ -145,7 +147,6 @@ class NodeDisk implements Disk {
       this.bypassCache(file, false);
       this.write(file, offset, chunks, done, syncFollows);
     };
-    const isInline = this.#gauge.mode === 'inline' && bytes <= smallBytes && (bypass === undefined || !open.grown);
     open.pending++;
     if (isInline) return writeInline(bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes, finish);
     const args = [bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes];

@@ -20,6 +20,13 @@ Worker.prototype.postMessage = function (job, ...rest) {
   postMessage.call(this, job, ...rest);
 };
 
+const { notify } = Atomics;
+Atomics.notify = (signal, ...rest) => {
+  // This bit says that a write has been put into the memory which the thread shares. A later message sets a further bit.
+  if (signal[0] === 2 ** 30) counters.poolSyncs++;
+  return notify(signal, ...rest);
+};
+
 let profiler = new GCProfiler();
 let usedBytes = getHeapStatistics().used_heap_size;
 profiler.start();
