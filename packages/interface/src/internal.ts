@@ -19,3 +19,4 @@ export { heldFileAdvice, heldFilePauseMs, HeldFileRetries, mayBeHeld } from './s
 export { directorySyncFlags, lacksDirectorySync } from './storage/directory-sync.ts';
 export { type PoolProbe, poolProbeKey } from './pool-probe.ts';
 export { causeLine, fieldsOf, receivedError, type Thrown, withCause } from './causes.ts';
+export { type Random, randomOf } from './random.ts';

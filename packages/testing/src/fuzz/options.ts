@@ -70,6 +70,13 @@ export interface FuzzOptions<State, Command, Reply> {
    * replayed.
    */
   readonly command: (random: Random, client: FuzzClient<Command, Reply>) => Command | undefined | KeepLiterals;
+  /**
+   * Returns a client's next query, such as `{ type: 'size' }`, or bytes for a state machine. The query runs on the committed state, and must
+   * return a result or refuse with an `Error` of its own. Queries are not among the calls that `history` gets. Default: none.
+   */
+  readonly read?: (random: Random, client: FuzzClient<Command, Reply>) => object;
+  /** The share of calls that are queries, from 0 to 1. Default: 0.5 if there is a `read`. */
+  readonly readShare?: number;
   /** Checks the state after each command. */
   readonly invariant?: (
     state: State,

@@ -36,6 +36,8 @@ const table: OptionTable<ResolvedFuzzOptions> = {
     state: { words: 'a state definition', accepts: (value) => typeof value === 'object' },
     stateMachine: { words: 'a function that returns a new state machine', accepts: (value) => typeof value === 'function' },
     command: { type: 'function' },
+    read: { type: 'function' },
+    readShare: { words: 'a number from 0 to 1', accepts: (value) => typeof value === 'number' && value >= 0 && value <= 1 },
     invariant: { type: 'function' },
     history: { type: 'function' },
     seeds: { wholeFrom: 1 },
@@ -54,6 +56,8 @@ const table: OptionTable<ResolvedFuzzOptions> = {
   defaults: {
     state: undefined,
     stateMachine: undefined,
+    read: undefined,
+    readShare: undefined,
     invariant: undefined,
     history: undefined,
     seeds: 6,
@@ -66,11 +70,12 @@ const table: OptionTable<ResolvedFuzzOptions> = {
     shrinkRuns: 400,
     replay: undefined,
   },
-  contradictions({ state, stateMachine, seeds, firstSeed, protocols }) {
+  contradictions({ state, stateMachine, read, readShare = 0, seeds, firstSeed, protocols }) {
     const names = protocols.map((protocol) => simulated(protocol).name);
     const repeated = names.find((name, i) => names.indexOf(name) !== i);
     return [
       ...((state === undefined) === (stateMachine === undefined) ? ['pass either state or stateMachine'] : []),
+      ...(read === undefined && readShare > 0 ? ['readShare needs read, a function that returns the next query'] : []),
       ...(seeds - 1 > Number.MAX_SAFE_INTEGER - firstSeed ? ['firstSeed and seeds go past the highest seed, 2^53 - 1'] : []),
       ...(repeated === undefined ? [] : [`two protocols are called ${repeated}: give each its own name`]),
     ];

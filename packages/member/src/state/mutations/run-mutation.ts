@@ -26,7 +26,7 @@ export interface Outcome extends Effects {
 export type OnBug = (command: unknown, text: string) => void;
 
 /** The language throws these errors. A program that refuses a call throws `Error`, `RangeError`, a class of its own, or an error with a `code`. */
-const languageErrors: ReadonlySet<unknown> = new Set(['TypeError', 'ReferenceError', 'SyntaxError', 'URIError']);
+export const languageErrors: ReadonlySet<unknown> = new Set(['TypeError', 'ReferenceError', 'SyntaxError', 'URIError']);
 const replyAdvice =
   'An arrow function without braces returns the value that it assigns. If the caller needs no reply, write (state) => { state.list = …; }. Otherwise return less.';
 const maxTextLength = 2000;

@@ -137,7 +137,15 @@ export class FuzzRun implements Workload {
     const { subject, options, scene } = this;
     // Each call has its own random numbers, so it keeps its command when the shrinker removes other calls.
     const random = randomOf(scene.world.chance.stream(drawKinds.workload, id + 1));
-    const drawn = attempt('process', 'command', () => options.command(random, { client, id, calls: at(this.byClient, client) }));
+    const caller = { client, id, calls: at(this.byClient, client) };
+    const { read, readShare = 0.5 } = options;
+    if (read !== undefined && random.boolean(readShare)) {
+      const query = attempt('process', 'read', () => read(random, caller));
+      refusePromise('process', 'read', query);
+      this.model.query(query);
+      return undefined;
+    }
+    const drawn = attempt('process', 'command', () => options.command(random, caller));
     if (drawn === undefined) return undefined;
     refusePromise('process', 'command', drawn);
     const bytes = attempt('process', 'encoding the result of command', () => subject.encodeCommand(drawn));

@@ -95,6 +95,13 @@ export class Model {
       check('whole-snapshots', 'after a restore from a snapshot, the invariant', () => invariant(restored, last));
   }
 
+  /** Runs a query on the committed state, and throws a {@link Finding} if the query has a mistake. */
+  query(query: unknown): void {
+    // The members upgrade as soon as they have started, but the model does so only with the first command.
+    if (this.version < (this.shown.version ?? 1)) return;
+    attempt('query-returns', `the read of ${valueText(query)}`, () => this.subject.query(this.shown, query));
+  }
+
   /** Makes the comparisons that are still due at the end of a run. */
   finish(): void {
     this.restore();

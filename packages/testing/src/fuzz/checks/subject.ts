@@ -2,6 +2,7 @@ import { argumentError, decodeText, describeValue, isBytes } from '@quorate/inte
 import type { ConsensusError, StateMachine } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
 import { decodeReply, encodeCommand, plainMachine } from '@quorate/member/assembly';
+import { encodeWorkloadQuery, isQueryRefused } from '@quorate/member/internal';
 import { createFor } from '../../engines/machine-factory.ts';
 import type { StateMachineFactory } from '../../engines/machine-factory.ts';
 import { EngineCopies } from './engine-copies.ts';
@@ -26,6 +27,8 @@ export interface Subject {
   decodeCommand(bytes: Uint8Array): unknown;
   /** Throws if the bytes report that `apply` failed. */
   decodeReply(bytes: Uint8Array): unknown;
+  /** Runs a query. Throws if the query or its function has a mistake. */
+  query(machine: StateMachine, query: unknown): void;
 }
 
 /** Returns the error in the reply of a mutation that has failed, and so has changed nothing. */
@@ -52,6 +55,7 @@ export function plainSubject(definition: StateDefinition<object, unknown, unknow
     encodeCommand,
     decodeCommand: (bytes): unknown => JSON.parse(decodeText(bytes) ?? ''),
     decodeReply,
+    query: (machine, query) => void isQueryRefused(machine.query(encodeWorkloadQuery(query))),
   };
 }
 
@@ -73,11 +77,14 @@ export function machineSubject(factory: StateMachineFactory): Subject {
     release: () => engines?.release(),
     stateOf: (machine) => machine,
     fingerprint: (machine) => machine.stateHash?.().toString(),
-    encodeCommand(command) {
-      if (isBytes(command)) return command;
-      throw argumentError(`a state machine's command must be a Uint8Array, but is ${describeValue(command)}.`);
-    },
+    encodeCommand: (command) => bytesOf('command', command),
     decodeCommand: (bytes) => new Uint8Array(bytes),
     decodeReply: (bytes) => new Uint8Array(bytes),
+    query: (machine, query) => void bytesOf('answer', machine.query(bytesOf('query', query))),
   };
+}
+
+function bytesOf(what: string, value: unknown): Uint8Array {
+  if (isBytes(value)) return value;
+  throw argumentError(`a state machine's ${what} must be a Uint8Array, but is ${describeValue(value)}.`);
 }
