@@ -33,6 +33,7 @@ export { resultFormat } from './report/result/bench-result.ts';
 export type { BenchResult, RankingLimits, RunSettings, WarmUpSettings } from './report/result/bench-result.ts';
 export type { Calibration, CodecCalibration, LoopbackCalibration, SyncCalibration } from './report/result/calibration.ts';
 export type {
+  CallFigures,
   Cell,
   CommitCost,
   Disturbance,

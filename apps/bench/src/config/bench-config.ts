@@ -1,4 +1,5 @@
 import type { StateMachine } from '@quorate/interface';
+import type { Random } from '@quorate/interface/internal';
 import type { StateDefinition } from '@quorate/member';
 import type { Parts } from '@quorate/server/service';
 import type { Scenario } from '@quorate/playground';
@@ -25,31 +26,48 @@ export type FaultStep = readonly [atMs: number, action: Scenario['faults'][numbe
 export interface System extends Parts {}
 
 /** What clients send: the name of a built-in workload, or a state and its commands. */
-export type Workload<Command = unknown> = BuiltInWorkload | StateWorkload<Command> | StateMachineWorkload;
+export type Workload<Command = unknown> =
+  | BuiltInWorkload
+  | StateWorkload<Command, DrawArguments>
+  | StateMachineWorkload<DrawArguments>;
+
+/**
+ * The arguments of a workload's `command` and `read`. They suit a function of `({ random, sequence })`, and also a function of
+ * `(random, { id })`, which `fuzz` takes too. `id` equals `sequence`.
+ */
+export type DrawArguments = [random: Random & OperationContext, call: { readonly id: number }];
+
+/** A workload that a config defines. */
+export type GivenWorkload = Exclude<Workload, string>;
 
 /** The workloads of the key-value store and of the lock service. */
 export type BuiltInWorkload = 'put' | 'mixed' | 'read' | `ycsb-${'a' | 'b' | 'c' | 'f'}` | 'lock' | 'lock-handover';
 
 /**
- * A workload on a plain-data state. If `command` or the state's `apply` throws, the workload is reported as faulty. A mutation that throws
- * counts as an operation, unless the first 100 all do.
+ * A workload on a plain-data state. If `command` or the state's `apply` throws, the workload is reported as faulty. A mutation or query that
+ * throws counts as an operation and as a refusal, unless the first 100 all do.
  */
-export interface StateWorkload<Command = unknown> {
+export interface StateWorkload<Command = unknown, Arguments extends unknown[] = [context: OperationContext]> {
   readonly state: StateDefinition<object, Command, unknown>;
   /** Returns the next command. */
-  readonly command: (context: OperationContext) => NoInfer<Command>;
-  /** The share of operations that are linearizable reads, from 0 to 1. Like `member.read`, they transfer no state. Default: 0. */
+  readonly command: (...given: Arguments) => NoInfer<Command>;
+  /** Returns the next query, such as `{ type: 'size' }`. It is required if the state has queries and `readShare` is above 0. */
+  readonly read?: (...given: Arguments) => { readonly type: string };
+  /**
+   * The share of operations that are linearizable reads, from 0 to 1. For a state without queries they are read barriers, as before a
+   * `member.read` with a function. Default: 0, or 0.5 if there is a `read`.
+   */
   readonly readShare?: number;
 }
 
 /** A workload on a state machine, whose commands and reads are bytes. */
-export interface StateMachineWorkload {
+export interface StateMachineWorkload<Arguments extends unknown[] = [context: OperationContext]> {
   /** Creates the state machine of one member. */
   readonly stateMachine: () => StateMachine;
   /** Returns the next command, in a new buffer. */
-  readonly command: (context: OperationContext) => Uint8Array;
+  readonly command: (...given: Arguments) => Uint8Array;
   /** Returns the next request for `query`. It is required if `readShare` is above 0. */
-  readonly read?: (context: OperationContext) => Uint8Array;
+  readonly read?: (...given: Arguments) => Uint8Array;
   /** The share of operations that are linearizable reads, from 0 to 1. Default: 0, or 0.5 if there is a `read`. */
   readonly readShare?: number;
 }

@@ -52,9 +52,14 @@ function workloadProblems(path: string, workload: unknown): readonly string[] {
   const has = (field: string): boolean => workload[field] !== undefined;
   if (has('state') === has('stateMachine')) problems.push(`${path} needs either state or stateMachine.`);
   if (!has('command')) problems.push(`${path} needs command, a function that returns the next command.`);
-  if (has('state') && has('read')) problems.push(`${path}.read applies only to a stateMachine. For a state, set readShare.`);
-  if (has('stateMachine') && !has('read') && Number(workload['readShare']) > 0)
-    problems.push(`${path} has a readShare, so it needs read, a function that returns the next request.`);
+  const { state } = workload;
+  const [query] = isObject(state) && isObject(state['queries']) ? Object.keys(state['queries']) : [];
+  if (has('state') && has('read') && query === undefined)
+    problems.push(`${path} has read, but its state has no queries. Add the query to the state, or leave out read.`);
+  if ((has('stateMachine') || query !== undefined) && !has('read') && Number(workload['readShare']) > 0) {
+    const next = query === undefined ? 'request' : `query, such as () => ({ type: '${query}' })`;
+    problems.push(`${path} has a readShare, so it needs read, a function that returns the next ${next}.`);
+  }
   return problems;
 }
 

@@ -1,5 +1,5 @@
 import type { PartNames } from '../report/result/cell.ts';
-import type { BenchConfig, StateMachineWorkload, StateWorkload, System, Workload } from './bench-config.ts';
+import type { BenchConfig, GivenWorkload, System, Workload } from './bench-config.ts';
 import { protocolNames, storageNames, transportNames } from './part-names.ts';
 
 /** A system as plain data, for the bench's main process, which runs no code of a config. */
@@ -118,6 +118,6 @@ export function describeWorkloads(workloads: Readonly<Record<string, Workload>>,
 }
 
 /** Returns the share of a workload's operations that are reads. */
-export function readShareOf(workload: StateWorkload | StateMachineWorkload): number {
-  return workload.readShare ?? ('read' in workload && workload.read !== undefined ? 0.5 : 0);
+export function readShareOf(workload: GivenWorkload): number {
+  return workload.readShare ?? (workload.read === undefined ? 0 : 0.5);
 }

@@ -1,5 +1,5 @@
 import { pathToFileURL } from 'node:url';
-import type { BenchConfig, StateMachineWorkload, StateWorkload, System, Workload } from './bench-config.ts';
+import type { BenchConfig, GivenWorkload, System, Workload } from './bench-config.ts';
 
 // Only child processes import a config, so that its code can neither block nor end the bench.
 
@@ -14,7 +14,7 @@ export async function loadSystem(path: string, name: string): Promise<System> {
 }
 
 /** Returns a user's workload from a config that was checked before. */
-export async function loadWorkload(path: string, name: string): Promise<StateWorkload | StateMachineWorkload> {
+export async function loadWorkload(path: string, name: string): Promise<GivenWorkload> {
   const { workloads = {} } = (await importConfig(path)) as { readonly workloads?: Readonly<Record<string, Workload>> };
   const workload = workloads[name];
   return present(typeof workload === 'string' ? undefined : workload, path, name);

@@ -1,6 +1,7 @@
 import type { RunSettings } from '../report/result/bench-result.ts';
 import type { Cell, CommitCost, LoopSettings, ProcessCpu, SystemUnderTest, WorkloadSettings } from '../report/result/cell.ts';
 import type { HandOver } from '../report/result/lock-handover.ts';
+import { mergeCalls } from './load/call-tally.ts';
 import type { Measured } from './measure-start.ts';
 import { mergeLatencies } from './merge-latencies.ts';
 import { medianInterval } from './statistics/median-interval.ts';
@@ -24,6 +25,7 @@ export function buildCell({ id, system, workload, loop, rounds, settings }: Cell
   const repeats = rounds.map(({ repeat }) => repeat);
   const operationsPerSecond = medianInterval(repeats.map((repeat) => repeat.operationsPerSecond));
   const fromSend = rounds.flatMap(({ latencyFromSend }) => latencyFromSend ?? []);
+  const seconds = rounds.reduce((sum, round) => sum + round.seconds, 0);
   return {
     id,
     system,
@@ -37,6 +39,7 @@ export function buildCell({ id, system, workload, loop, rounds, settings }: Cell
       repeats.map(({ cost }) => cost),
       system,
     ),
+    ...mergeCalls(rounds, seconds),
     ...handOverOf(rounds),
     ...clientsOf(system, rounds),
     verdict: verdictOf({ repeats, operationsPerSecond, loop, limits: settings.limits }),

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { encodeIntoCompressedBase64 } from 'hdr-histogram-js';
 import { arrivalsOf } from '../measure/load/arrivals.ts';
+import { CallTally } from '../measure/load/call-tally.ts';
 import { newHistogram, recordMs } from '../measure/load/histogram.ts';
 import type { Random } from '../measure/statistics/random.ts';
 import { reasonOf } from './remote-load.ts';
@@ -25,7 +26,11 @@ export async function driveLoad(
   { warmUpSeconds, random, signal }: { readonly warmUpSeconds: number; readonly random: Random; readonly signal: AbortSignal },
 ): Promise<Pick<Generator, 'intervals' | 'reasons' | 'busyShare'>> {
   const intervalMs = intervalSeconds * 1000;
-  const intervals = Array.from({ length: Math.ceil(seconds / intervalSeconds) }, () => ({ failed: 0, latency: newHistogram() }));
+  const intervals = Array.from({ length: Math.ceil(seconds / intervalSeconds) }, () => ({
+    failed: 0,
+    latency: newHistogram(),
+    tally: new CallTally(),
+  }));
   const beganMs = wallMs();
   const fromMs = Math.ceil((beganMs + warmUpSeconds * 1000) / intervalMs) * intervalMs;
   let untilMs = fromMs + intervals.length * intervalMs;
@@ -43,10 +48,11 @@ export async function driveLoad(
       while (wallMs() < dueMs && !isOver()) await sleep(Math.min(pollMs, dueMs - wallMs()));
       if (isOver()) return;
       try {
-        await load.operation(slot);
+        const operation = await load.operation(slot);
         const now = wallMs();
         const interval = intervals[positionAt(now)];
         if (interval !== undefined) recordMs(interval.latency, now - dueMs);
+        if (operation !== undefined) interval?.tally.add(operation, now - dueMs);
       } catch (error) {
         // An operation that hangs beyond the end must not go uncounted.
         const interval = intervals[Math.min(positionAt(wallMs()), intervals.length - 1)];
@@ -62,11 +68,12 @@ export async function driveLoad(
   return {
     busyShare: performance.eventLoopUtilization(before).utilization,
     reasons: [...reasons].map(([reason, count]) => ({ reason, count })),
-    intervals: intervals.slice(0, Math.max(0, positionAt(untilMs))).map(({ failed, latency }, position) => ({
+    intervals: intervals.slice(0, Math.max(0, positionAt(untilMs))).map(({ failed, latency, tally }, position) => ({
       atSeconds: (fromMs + position * intervalMs) / 1000,
       succeeded: latency.totalCount,
       failed,
       latency: encodeIntoCompressedBase64(latency),
+      ...tally.samples(),
     })),
   };
 }

@@ -1,5 +1,6 @@
 import type { SourceAccess } from '@quorate/server/service';
 import type { TlsOptions } from '@quorate/transport-tcp';
+import type { Operation } from '../measure/workload/workload.ts';
 
 /** How to reach a running cluster. */
 export interface ClusterAccess extends Pick<SourceAccess, 'login' | 'secureContext'> {
@@ -16,8 +17,11 @@ export interface RemoteLoad {
   readonly text: string;
   /** Checks that the cluster is the expected kind and admits this client, and creates what the operations need. */
   prepare(): Promise<void>;
-  /** Performs one operation, or rejects with the reason. Calls with the same `slot`, from 0 to `inFlight`, never overlap. */
-  operation(slot: number): Promise<void>;
+  /**
+   * Performs one operation, or rejects with the reason. A user's workload resolves with the operation. Calls with the same `slot`, from 0 to
+   * `inFlight`, never overlap.
+   */
+  operation(slot: number): Promise<Operation | void>;
   /** True once another operation could harm the cluster. */
   isSpent(): boolean;
   /** Returns what the reader of the result must know about this run. */

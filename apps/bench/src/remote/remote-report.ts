@@ -1,9 +1,12 @@
 import { counted, duration, percentage, rate, whole } from '../report/format.ts';
+import type { CallFigures } from '../report/result/cell.ts';
 import type { Generator, RemoteResult } from './remote-result.ts';
+import { callName, refusalNote } from '../report/sections/calls.ts';
 import { codeText, commandText } from '../report/sections/provenance.ts';
 
 /** Above this share, a generator's own queue shows in the figures. */
 const saturatedShare = 0.85;
+const nameWidth = 11;
 
 const limits = [
   "Not measured from outside: the members' CPU, syncs and messages per commit, the phases of a failover, and whether acknowledged",
@@ -12,7 +15,7 @@ const limits = [
 
 /** Formats a result as text. */
 export function remoteReport({ settings, totals, generators }: RemoteResult): string {
-  const { latency } = totals;
+  const { latency, calls = [] } = totals;
   const offered = settings.rate * generators.length;
   const loop =
     offered === 0
@@ -24,6 +27,7 @@ export function remoteReport({ settings, totals, generators }: RemoteResult): st
     Latency: Object.entries(percentiles)
       .map(([name, ms]) => `${name} ${duration(ms)}`)
       .join(', '),
+    ...(calls.length > 0 && { Calls: calls.map(callText).join(`\n${' '.repeat(nameWidth)}`) }),
   };
   const origins = generators.flatMap(({ provenance }) => provenance ?? []);
   const distinct = (texts: readonly string[]): string => [...new Set(texts)].join('; ');
@@ -46,8 +50,14 @@ export function remoteReport({ settings, totals, generators }: RemoteResult): st
     notes.unshift(
       'The throughput stayed below the offered rate, so latencies may grow with the length of the run. Lower --rate, or raise --in-flight.',
     );
-  const table = Object.entries(rows).map(([name, text]) => `${name.padEnd(11)}${text}`);
+  if (calls.some(({ refused }) => refused > 0)) notes.push(refusalNote);
+  const table = Object.entries(rows).map(([name, text]) => `${name.padEnd(nameWidth)}${text}`);
   return [...table, '', ...notes.map((note) => `- ${note}`), ...(notes.length > 0 ? [''] : []), ...limits, ''].join('\n');
+}
+
+function callText(call: CallFigures): string {
+  const { perSecond = 0, p50Ms, p99Ms, refused, count } = call;
+  return `${callName(call)}: ${rate(perSecond)}, p50 ${duration(p50Ms)}, p99 ${duration(p99Ms)}, ${percentage(refused / count)} refused`;
 }
 
 function notesOf({ busyShare, reasons, notes }: Generator): readonly string[] {

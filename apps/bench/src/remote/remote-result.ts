@@ -1,5 +1,7 @@
 import { CommandError } from '@quorate/server/service';
+import { type CallSample, mergeCalls } from '../measure/load/call-tally.ts';
 import { mergeLatencies } from '../measure/merge-latencies.ts';
+import type { CallFigures } from '../report/result/cell.ts';
 import type { Latency } from '../report/result/latency.ts';
 import type { Provenance } from '../report/result/provenance.ts';
 
@@ -46,6 +48,8 @@ export interface Interval {
   readonly failed: number;
   /** The latencies of the successful ones: an HdrHistogram in microseconds (V2, compressed, base64). */
   readonly latency: string;
+  /** Only for a workload of a config: the successful operations by type. */
+  readonly calls?: readonly CallSample[];
 }
 
 /** The figures of all generators together, over the intervals that all of them measured. */
@@ -57,6 +61,7 @@ export interface Totals {
   /** The throughput in the worst interval. */
   readonly lowestPerSecond: number;
   readonly latency: Latency;
+  readonly calls?: readonly CallFigures[];
 }
 
 /** The result of one or more load generators. */
@@ -87,6 +92,7 @@ export function resultOf(settings: LoadSettings, generators: readonly Generator[
     operationsPerSecond: seconds === 0 ? 0 : succeeded / seconds,
     lowestPerSecond: seconds === 0 ? 0 : Math.min(...shared.map((all) => sum(all, 'succeeded'))) / settings.intervalSeconds,
     latency: mergeLatencies(shared.flat().map(({ latency }) => latency)),
+    ...mergeCalls(shared.flat(), seconds),
   };
   return { format: remoteFormat, settings, totals, generators };
 }

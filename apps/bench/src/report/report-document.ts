@@ -10,6 +10,7 @@ import type { ReportSource } from './report-source.ts';
 import { answerId, answerSection } from './answer/answer-section.ts';
 import { scorecardDocument } from './scorecard/scorecard-document.ts';
 import { calibrationSection } from './sections/calibration.ts';
+import { callsId, callsSection } from './sections/calls.ts';
 import { costSection } from './sections/cost.ts';
 import { detectorSection, measuredDetectors, simulatedDetectors } from './sections/detectors.ts';
 import { distanceSection } from './sections/distance.ts';
@@ -88,6 +89,7 @@ function comparisonDocument(source: ReportSource): ReportDocument {
       },
       measured,
     ),
+    callsSection(measured, systems),
     ...(measured === undefined ? [] : measuredSections(measured)),
     systems === undefined ? undefined : simulatedSystemsSection(systems, measured?.faults !== undefined),
     ...(simulated === undefined ? [] : simulatedSections(simulated)),
@@ -107,12 +109,10 @@ function ownDocument(measured: BenchResult): ReportDocument | undefined {
   return measured.scorecard && scorecardDocument(measured, measured.scorecard);
 }
 
-/** Keeps only the warnings about timers and the disk, the faults, the summary and the list of what was not measured. */
+/** Keeps only the warnings about timers and the disk, the faults, the summary, the types of calls and what was not measured. */
 export function answersOnly(document: ReportDocument): ReportDocument {
-  return {
-    ...document,
-    sections: document.sections.filter(({ id }) => [timersId, simulatedDiskId, faultsId, answerId, missingId].includes(id)),
-  };
+  const kept = [timersId, simulatedDiskId, faultsId, answerId, callsId, missingId];
+  return { ...document, sections: document.sections.filter(({ id }) => kept.includes(id)) };
 }
 
 /** Removes the empty columns from a section's tables. */

@@ -48,6 +48,12 @@ it("measures the guide's config with real processes and in virtual time", async 
   expect(turns.map(({ round }) => round)).toEqual(rows.map((_, i) => Math.floor(i / 3)));
   expect(stdout).toMatch(/widened\s+by\s+a\s+factor\s+of\s+1\.25/u);
   expect(cells.map(({ system }) => system.label)).toEqual(['raft', 'no pre-vote', 'small segments']);
+  for (const { calls = [], repeats } of cells) {
+    const seconds = repeats.reduce((sum, { measuredSeconds }) => sum + measuredSeconds, 0);
+    const succeeded = repeats.reduce((sum, { counts }) => sum + counts.succeeded, 0);
+    expect(calls.reduce((sum, { perSecond = 0 }) => sum + perSecond, 0)).toBeCloseTo(succeeded / seconds);
+  }
+  expect(stdout).toMatch(/^raft.* add +[\d\s.]+\/s .* 0\s%\nraft.* read total +[\d\s.]+\/s /mu);
   expect(groups[0]?.byPart?.map(({ part }) => part)).toEqual(['protocol', 'storage']);
   expect(simulatedSystems?.rows.map(({ system }) => system)).toEqual(['raft', 'no pre-vote']);
   expect(stdout).toMatch(/Do writes go on under faults, with 3 members\?\nfault +raft +no pre-vote\n/u);

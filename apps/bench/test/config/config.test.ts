@@ -1,3 +1,4 @@
+import { kvStateMachine } from '@quorate/kv/state-machine';
 import { defineState } from '@quorate/member';
 import { raft } from '@quorate/raft';
 import { memoryStorage } from '@quorate/storage-memory';
@@ -5,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { configProblems } from '../../src/config/check-config.ts';
 import { describeSystems } from '../../src/config/describe-config.ts';
 import { defineConfig, htmlReport, markdownReport, reportDocument, terminalReport } from '../../src/index.ts';
-import type { BenchResult, Cell, StorageContext, System, Workload } from '../../src/index.ts';
+import type { BenchResult, Cell, StateWorkload, StorageContext, System, Workload } from '../../src/index.ts';
 import { buildGroup } from '../../src/measure/build-group.ts';
 import { Fault } from '../../src/measure/faults.ts';
 import { recordFailure, withdrawFaulty } from '../../src/measure/record-failure.ts';
@@ -19,7 +20,9 @@ const stack = defineState({
   initial: { items: [] as number[] },
   commands: { push: (state, { item }: { item: number }) => state.items.push(item), pop: (state) => state.items.pop() },
 });
+const sized = { ...stack, queries: { size: () => 0 } };
 const pushes: Workload = { state: stack, command: () => ({ type: 'push', item: 1 }) };
+const released: StateWorkload<{ type: 'pop' }> = { state: stack, command: () => ({ type: 'pop' }) };
 const sqlite = ({ host }: StorageContext) => memoryStorage({ host });
 
 describe('a config', () => {
@@ -29,6 +32,17 @@ describe('a config', () => {
       workloads: {
         put: 'put',
         pushes,
+        released: { state: stack, command: ({ random, sequence }) => released.command({ random, sequence }), readShare: 0.5 },
+        shared: {
+          state: sized,
+          command: (random, { id }) => ({ type: 'push', item: random.integer(0, id) }),
+          read: () => ({ type: 'size' }),
+        },
+        bytes: {
+          stateMachine: kvStateMachine,
+          command: (random) => random.bytes(8),
+          read: ({ sequence }) => Uint8Array.of(sequence),
+        },
         stack: { state: stack, command: ({ sequence }) => (sequence % 2 === 0 ? { type: 'push', item: 1 } : { type: 'pop' }) },
       },
     });
@@ -54,6 +68,8 @@ describe('a config', () => {
     [{ workloads: { a: { command: sqlite } } }, 'needs either state or stateMachine'],
     [{ workloads: { a: { state: stack, command: sqlite, readShare: 50 } } }, 'readShare is 50. It must be a number from 0 to 1'],
     [{ workloads: { a: { stateMachine: sqlite, command: sqlite, readShare: 1 } } }, 'so it needs read'],
+    [{ workloads: { a: { state: sized, command: sqlite, readShare: 0.1 } } }, "the next query, such as () => ({ type: 'size' })"],
+    [{ workloads: { a: { state: stack, command: sqlite, read: sqlite } } }, 'has read, but its state has no queries'],
   ])('has one clear problem in case %#', (config, problem) => {
     expect(configProblems(config)).toEqual([expect.stringContaining(problem)]);
   });

@@ -92,4 +92,8 @@ it('blames a workload for its own faults, and keeps the figures of the system', 
     refused: like(/^workload threw: .*a mutation of dice failed.*injected/u),
   });
   expect(run.cells.map(({ workload }) => workload.name)).toEqual(['counter', 'dice']);
+  const { calls: [roll] = [], latency } = run.cells[1] ?? expect.unreachable();
+  expect(roll).toMatchObject({ type: 'roll', count: latency.count, p50Ms: latency.p50Ms });
+  // Every second call is refused. Up to 64 calls are in flight at either end of the measurement.
+  expect(Math.abs((roll?.refused ?? 0) - latency.count / 2)).toBeLessThanOrEqual(64);
 }, 120_000);

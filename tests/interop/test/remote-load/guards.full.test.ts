@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '@quorate/processes';
-import { openMember } from '@quorate/server';
+import { defineState, openMember } from '@quorate/server';
 import { expect, onTestFinished, test } from 'vitest';
 import { scratch } from '../deploy/deploy-files.ts';
 import { load, store } from './clusters.ts';
@@ -49,4 +49,25 @@ test("an embedded member gets the commands of a config, and none of the store's"
   expect(unnamed?.output).toContain('Set --workload to add');
   const succeeded = Number(/"totals":\{"seconds":1,"succeeded":(\d+),"failed":0/u.exec(own?.output ?? '')?.[1]);
   expect(await member.read(({ total }) => total)).toBeGreaterThan(succeeded);
+});
+
+test('an embedded member runs the queries of a config, and the report counts the refusals by type', async () => {
+  const [peer = '', clientUrl = ''] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
+  const config = join(scratch(), 'bench.mjs');
+  writeFileSync(
+    config,
+    `const state = { name: 'shop', initial: {}, apply() {}, queries: { items() {} } };
+    export default { workloads: { shop: { state, command: () => ({ type: 'sell' }), read: () => ({ type: 'items' }) } } };`,
+  );
+  let [sales, queries] = [0, 0];
+  const sell = (): void => {
+    if (++sales > 1) throw new Error('sold out');
+  };
+  const state = defineState({ name: 'shop', initial: {}, mutations: { sell }, queries: { items: () => ++queries } });
+  const member = await openMember({ name: 'n1', members: { n1: peer }, clientUrl, directory: scratch(), state });
+  onTestFinished(() => member.close());
+  const { code, output } = await load([clientUrl], '--seconds=1', '--rate=100', '--workload=shop', `--config=${config}`).ended;
+  expect(code).toBe(0);
+  expect(output).toMatch(/^Calls +sell: .* (?:100|9\d)\s% refused\n +read items: .* 0\s% refused$/mu);
+  expect(queries).toBeGreaterThan(0);
 });

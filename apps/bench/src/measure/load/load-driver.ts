@@ -4,9 +4,10 @@ import type { Histogram } from 'hdr-histogram-js';
 import { seededRandom } from '../statistics/random.ts';
 import type { Random } from '../statistics/random.ts';
 import { hasSettled } from '../statistics/steady-state.ts';
-import type { Workload } from '../workload/workload.ts';
+import type { Operation, Workload } from '../workload/workload.ts';
 import { arrivalsOf } from './arrivals.ts';
 import type { Arrivals } from './arrivals.ts';
+import { CallTally } from './call-tally.ts';
 import type { ClientRoundTrips, LoadMeasurement, LoadPlan, LoadReading, OperationHistory, WarmUpReport } from './load-plan.ts';
 import { newHistogram, recordMs } from './histogram.ts';
 import type { HandOverSample, OperationOutcome, Target } from './target.ts';
@@ -24,6 +25,7 @@ const windowsOfMeasurement = 20;
 const pollMs = 2;
 
 interface Success {
+  readonly operation: Operation;
   readonly intendedMs: number;
   readonly sentMs: number;
   readonly handOver: HandOverSample | undefined;
@@ -43,6 +45,7 @@ export class LoadDriver {
   #commits: Histogram = newHistogram();
   #wakeUps = 0;
   #bySite: Histogram[] = [];
+  #calls = new CallTally();
   #measuring = false;
   #running = false;
   #isOpen = false;
@@ -142,6 +145,7 @@ export class LoadDriver {
     this.#commits = newHistogram();
     this.#wakeUps = 0;
     this.#bySite = this.#sites.map(() => newHistogram());
+    this.#calls = new CallTally();
     this.#measuring = true;
     const began = performance.now();
     const windowsPerSecond = await windows();
@@ -160,6 +164,7 @@ export class LoadDriver {
       latency: encodeIntoCompressedBase64(this.#latency),
       latencyFromSend: this.#isOpen ? encodeIntoCompressedBase64(this.#fromSend) : undefined,
       ...(this.#bySite.length > 0 && { latencyBySite: this.#bySite.map((one) => encodeIntoCompressedBase64(one)) }),
+      ...this.#calls.samples(),
       handOver: commitLatency === false ? undefined : { commitLatency, wakeUps: this.#wakeUps },
     };
   }
@@ -250,7 +255,7 @@ export class LoadDriver {
     this.#target.send(operation, (outcome, handOver, site) => {
       this.#inFlightBytes -= bytes;
       this.#ended(outcome, sentMs);
-      if (this.#measuring && outcome === 'succeeded') this.#record({ intendedMs, sentMs, handOver, site });
+      if (this.#measuring && outcome === 'succeeded') this.#record({ operation, intendedMs, sentMs, handOver, site });
       after();
     });
   }
@@ -265,9 +270,10 @@ export class LoadDriver {
     history.outcomes.push(outcomes.indexOf(outcome));
   }
 
-  #record({ intendedMs, sentMs, handOver, site }: Success): void {
+  #record({ operation, intendedMs, sentMs, handOver, site }: Success): void {
     const now = performance.now();
     recordMs(this.#latency, handOver?.handOverMs ?? now - intendedMs);
+    this.#calls.add(operation, now - intendedMs);
     if (this.#isOpen) recordMs(this.#fromSend, now - sentMs);
     const ofSite = site === undefined ? undefined : this.#bySite[site];
     if (ofSite !== undefined) recordMs(ofSite, now - intendedMs);

@@ -3,6 +3,7 @@ import type { LoopSettings } from '../../report/result/cell.ts';
 import type { WarmUpSettings } from '../../report/result/bench-result.ts';
 import type { SliceCounts, SlicePlan } from '../slices/slice-plan.ts';
 import type { WorkloadSizes } from '../workload/workload.ts';
+import type { CallSample } from './call-tally.ts';
 
 /** The configuration of a load process. It must be plain JSON, because it is sent over IPC. */
 export interface LoadPlan extends WorkloadDescription {
@@ -88,6 +89,8 @@ export interface LoadMeasurement {
   readonly latencyFromSend: string | undefined;
   /** Only for native clients at a distance: `latency` for each of their sites. */
   readonly latencyBySite?: readonly string[];
+  /** Only for a user's workload: the successful operations by type. */
+  readonly calls?: readonly CallSample[];
   /** Only for lock handovers: the histogram of the reference commits, and the number of responses to waiting clients. */
   readonly handOver: { readonly commitLatency: string; readonly wakeUps: number } | undefined;
 }

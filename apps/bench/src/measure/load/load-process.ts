@@ -11,7 +11,7 @@ import { watchLoad } from '../slices/watch-load.ts';
 import { handOverWaiters } from '../workload/lock-workload.ts';
 import { workloadNamed } from '../workload/workload-named.ts';
 import { serviceOf } from '../workload/workload.ts';
-import type { Workload } from '../workload/workload.ts';
+import type { Operation, Workload } from '../workload/workload.ts';
 import { grpcTarget } from './grpc-target.ts';
 import { LoadDriver } from './load-driver.ts';
 import type { ClientRoundTrips, LoadPlan, LoadRequests } from './load-plan.ts';
@@ -61,10 +61,10 @@ serveRequests<LoadRequests>({
 async function ownWorkload(name: string, own: OwnWorkload): Promise<Workload> {
   const workload = await (await import('../workload/own-workload.ts')).ownWorkload(name, own);
   const fatal =
-    <A, R>(run: (argument: A) => R) =>
-    (argument: A): R => {
+    <A extends unknown[], R>(run: (...given: A) => R) =>
+    (...given: A): R => {
       try {
-        return run(argument);
+        return run(...given);
       } catch (error) {
         reportFatal(error);
         throw error;
@@ -74,7 +74,7 @@ async function ownWorkload(name: string, own: OwnWorkload): Promise<Workload> {
     ...workload,
     rejected: fatal((error: ConsensusError) => workload.rejected?.(error)),
     operation: fatal((random: Random) => workload.operation(random)),
-    decode: fatal((reply: Uint8Array) => workload.decode(reply)),
+    decode: fatal((reply: Uint8Array, operation: Operation) => workload.decode(reply, operation)),
   };
 }
 

@@ -5,7 +5,7 @@ import type { ConsensusError } from '@quorate/interface';
 import { nodeHost } from '@quorate/server';
 import { tcpTransport } from '@quorate/transport-tcp';
 import { delayedTransport } from '../../systems/distance/delayed-transport.ts';
-import type { Workload } from '../workload/workload.ts';
+import type { Operation, Workload } from '../workload/workload.ts';
 import type { OperationOutcome, Target } from './target.ts';
 
 const host = nodeHost();
@@ -48,16 +48,21 @@ export function nativeTarget(
   const nearestFirst = endpoints.toSorted((a, b) => (roundTripMs?.(a) ?? 0) - (roundTripMs?.(b) ?? 0));
   const reader = localReads ? nativeClient(nearestFirst.slice(0, 1), inFlight, roundTripMs) : client;
   const consistency = localReads ? 'local' : 'linearizable';
-  const outcomeOf = (error: ConsensusError | undefined, reply: Uint8Array | undefined): OperationOutcome => {
-    if (error === undefined) return reply !== undefined && workload.decode(reply) ? 'succeeded' : 'failed';
+  const outcomeOf = (
+    operation: Operation,
+    error: ConsensusError | undefined,
+    reply: Uint8Array | undefined,
+  ): OperationOutcome => {
+    if (error === undefined) return reply !== undefined && workload.decode(reply, operation) ? 'succeeded' : 'failed';
     workload.rejected?.(error);
     return outcomeOfError(error);
   };
   return {
-    send({ body, isRead }, done) {
+    send(operation, done) {
+      const { body, isRead } = operation;
       const deadlineMs = deadlineAfter(timeoutMs);
-      if (isRead) reader.query(body, { consistency, deadlineMs }, (error, reply) => done(outcomeOf(error, reply)));
-      else client.submit(body, deadlineMs, (error, reply) => done(outcomeOf(error, reply)));
+      if (isRead) reader.query(body, { consistency, deadlineMs }, (error, reply) => done(outcomeOf(operation, error, reply)));
+      else client.submit(body, deadlineMs, (error, reply) => done(outcomeOf(operation, error, reply)));
     },
   };
 }

@@ -11,6 +11,8 @@ export interface Operation {
   readonly isLocal?: boolean;
   /** A request that the same client sends once this one has succeeded. Both count as one operation. */
   readonly next?: Operation;
+  /** Only for a user's workload: the type under which reports list the operation. `decode` sets `isRefused`. */
+  readonly call?: { readonly type: string; isRefused: boolean };
 }
 
 /** Source of the operations that clients send. One object serves one load process. */
@@ -20,8 +22,8 @@ export interface Workload {
   prepare(): Iterable<Operation>;
   /** Returns the next operation, in a new buffer. */
   operation(random: Random): Operation;
-  /** True if a reply to the native client reports success. */
-  decode(reply: Uint8Array): boolean;
+  /** True if a reply to the native client reports success. A refusal by a user's state is a success of the system. */
+  decode(reply: Uint8Array, operation: Operation): boolean;
   /** Receives each error of the native client. */
   rejected?(error: ConsensusError): void;
 }

@@ -6,6 +6,7 @@ import { describeWorkloads } from '../../config/describe-config.ts';
 import { importConfig, loadWorkload } from '../../config/load-config.ts';
 import type { Random } from '../../measure/statistics/random.ts';
 import { ownWorkload } from '../../measure/workload/own-workload.ts';
+import type { Operation } from '../../measure/workload/workload.ts';
 import { nativeConnection } from '../clients/native-connection.ts';
 import { isNative, reasonOf } from '../remote-load.ts';
 import type { ClusterAccess, RemoteLoad } from '../remote-load.ts';
@@ -36,9 +37,10 @@ export async function ownLoad(access: ClusterAccess, file: string, name: string,
   const workload = await ownWorkload(name, own);
   const isPlain = 'state' in (await loadWorkload(path, name));
   const client = nativeConnection(access);
-  const operation = async (): Promise<void> => {
-    const { body, isRead } = workload.operation(random);
-    workload.decode(await (isRead ? client.read(body) : client.execute(body)));
+  const operation = async (): Promise<Operation> => {
+    const sent = workload.operation(random);
+    workload.decode(await (sent.isRead ? client.read(sent.body) : client.execute(sent.body)), sent);
+    return sent;
   };
   return {
     text: own.text,

@@ -23,6 +23,8 @@ export interface Cell {
   readonly latencyFromSend: Latency | undefined;
   /** The median costs over the repeats. Undefined if none were counted. */
   readonly cost: CommitCost | undefined;
+  /** The successful operations by type, over all repeats. Present only for a workload that a config defines, and not in older results. */
+  readonly calls?: readonly CallFigures[];
   /** Present only for the `lock-handover` workload. */
   readonly handOver?: HandOver;
   /** The latency of each site's clients. Present only at a distance, and not for `lock-handover`. */
@@ -30,6 +32,20 @@ export interface Cell {
   /** What virtual time predicts for `clients`. Absent if the simulation failed or was interrupted. */
   readonly prediction?: Prediction;
   readonly verdict: Verdict;
+}
+
+/** The answered calls of one type. All figures include the refused calls. */
+export interface CallFigures {
+  /** The `type` of the command or query. It is empty if the calls have none, and `barrier` for the reads of a state without queries. */
+  readonly type: string;
+  readonly isRead: boolean;
+  readonly count: number;
+  /** The number of calls whose mutation or query threw. */
+  readonly refused: number;
+  /** The mean rate. Absent in virtual time. */
+  readonly perSecond?: number;
+  readonly p50Ms: number;
+  readonly p99Ms: number;
 }
 
 /** The configuration of a measured cluster. */

@@ -1,3 +1,4 @@
+import type { CallFigures } from './cell.ts';
 import type { NotMeasured } from './warning.ts';
 import type { Provenance } from './provenance.ts';
 
@@ -30,6 +31,8 @@ export interface SimulatedRow {
   readonly bytes: number;
   /** Journal syncs, of all members together. */
   readonly syncs: number;
+  /** The operations by type. Present only for a workload that a config defines, and not in older results. */
+  readonly calls?: readonly CallFigures[];
   /** For each trial, the time from killing the leader's process until an operation succeeds. Empty if no member can take over. */
   readonly killedPausesMs: readonly number[];
   /** The same if the leader's machine falls silent. */

@@ -1,5 +1,6 @@
 import type { SystemDescription } from '../../config/describe-config.ts';
 import { Fault } from '../../measure/faults.ts';
+import { CallTally, mergeCalls } from '../../measure/load/call-tally.ts';
 import type { SimulatedRow } from '../../report/result/simulated-systems.ts';
 import { whyNoFailover } from '../../systems/no-failover.ts';
 import { equalTerms } from '../faults/equal-terms.ts';
@@ -21,7 +22,7 @@ export interface SimulationRequest extends LoadDescription, Pick<ExperimentSetup
 }
 
 /** The figures per operation. `noFailover` says why the system cannot replace its leader. */
-export type SystemCost = Pick<SimulatedRow, 'latencyMs' | 'messages' | 'bytes' | 'syncs'> & {
+export type SystemCost = Pick<SimulatedRow, 'latencyMs' | 'messages' | 'bytes' | 'syncs' | 'calls'> & {
   readonly noFailover: string | undefined;
 };
 
@@ -36,19 +37,30 @@ export async function simulateSystem({ system, voters, seed, times, ...described
     return runExperiment({ parts, voters, seed, ...times, delayMs }, (experiment) => {
       const leader = experiment.settle(core.electionTimeoutMs ?? times.electionTimeoutMs);
       const costOf = countCost(experiment);
+      const tally = new CallTally();
       let [sumMs, why] = [0, ''];
       for (let served = 0; served < operations; served++) {
-        const ms = experiment.call(leader, load.operation(false), (error, reply) => {
+        const operation = load.operation(false);
+        const ms = experiment.call(leader, operation, (error, reply) => {
           if (error !== undefined) why = ` (${error.message})`;
-          load.answered?.(error, reply);
+          load.answered?.(operation, error, reply);
         });
         if (ms === undefined) throw new Fault('hung', `only ${served} operations succeeded${why}`);
         sumMs += ms;
+        tally.add(operation, ms);
         // The pause lets the operation's last messages leave on their own, and not with those of the next.
         experiment.advance(2 * delayMs);
       }
       const { messages, bytes, syncs } = costOf(operations);
-      return { latencyMs: rounded(sumMs / operations), messages, bytes, syncs, noFailover: whyNoFailover(core, voters) };
+      const calls = mergeCalls([tally.samples()]);
+      return {
+        latencyMs: rounded(sumMs / operations),
+        messages,
+        bytes,
+        syncs,
+        ...calls,
+        noFailover: whyNoFailover(core, voters),
+      };
     });
   });
 }

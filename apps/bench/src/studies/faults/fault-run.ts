@@ -1,4 +1,4 @@
-import type { StateMachine } from '@quorate/interface';
+import type { ConsensusError, StateMachine } from '@quorate/interface';
 import type { Scenario } from '@quorate/playground';
 import {
   checksumService,
@@ -31,7 +31,7 @@ export interface Load {
   readonly prepare: () => readonly Operation[];
   /** Returns the next operation. A probe is a write, unless the workload has none. */
   readonly operation: (isProbe: boolean) => Operation;
-  readonly answered?: Parameters<Experiment['send']>[2];
+  readonly answered?: (operation: Operation, error: ConsensusError | undefined, reply: Uint8Array | undefined) => void;
 }
 
 /** The load and the fault of a run. */
@@ -118,7 +118,7 @@ function underFault<Result>(
       const send = sender(experiment, load, sent);
       scheduleRequests(world, scenario, () => send(false));
       const first = experiment.settle(0);
-      if (load !== undefined) experiment.send(first, load.prepare(), load.answered);
+      if (load !== undefined) experiment.send(first, load.prepare());
       const isPlaced = leader === undefined || experiment.lead(cluster.member(leader + 1));
       // A fault that found no leader would spare the system.
       const earliestMs = Math.max(3 * timeout + 10 * delay, steps.some(slowsMember) ? healthyMs : 0);
@@ -149,7 +149,7 @@ function sender(experiment: Experiment, load: Load | undefined, sent: Sent[]): (
     const operation = load?.operation(isProbe);
     const request = experiment.client.send((member, done) =>
       experiment.send(member, [operation ?? { body: commandOf(++commands), isRead: false }], (error, reply) => {
-        load?.answered?.(error, reply);
+        if (operation !== undefined) load?.answered?.(operation, error, reply);
         done(error);
       }),
     );

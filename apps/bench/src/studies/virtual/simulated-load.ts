@@ -46,7 +46,8 @@ export async function withLoad<Result>(
       operation,
       stateMachine: () => ignoringBursts(watched(() => workload.stateMachine())),
       prepare: () => [...workload.prepare()],
-      answered: (error, reply) => watched(() => (error ? workload.rejected?.(error) : reply && workload.decode(reply))),
+      answered: (sent, error, reply) =>
+        watched(() => (error ? workload.rejected?.(error) : reply && workload.decode(reply, sent))),
     }),
   );
   if (fault !== undefined) throw fault;
