@@ -235,7 +235,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/groups
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/interface
       '@quorate/kv':
         specifier: workspace:^
@@ -1267,7 +1267,7 @@ importers:
         specifier: workspace:^
         version: link:../failure-detector
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../interface
       '@quorate/member':
         specifier: workspace:*

@@ -22,7 +22,7 @@ const stack = defineState({
 });
 const sized = { ...stack, queries: { size: () => 0 } };
 const pushes: Workload = { state: stack, command: () => ({ type: 'push', item: 1 }) };
-const released: StateWorkload<{ type: 'pop' }> = { state: stack, command: () => ({ type: 'pop' }) };
+const released: StateWorkload<Parameters<typeof stack.apply>[1]> = { state: stack, command: () => ({ type: 'pop' }) };
 const sqlite = ({ host }: StorageContext) => memoryStorage({ host });
 
 describe('a config', () => {
