@@ -45,6 +45,7 @@ export class MemberRuntime<M> implements Replica {
       campaign: () => this.parts.campaign.request(),
       marksOf: (peer) => tracker.marksOf(peer),
       takePeerProgress: () => tracker.progressToWrite(),
+      outline: () => ({ config: member.roster.config, role: member.role, snapshot: { bytes: snapshots.current?.bytes ?? 0 } }),
       leader: () => (member.alive && member.leader !== undefined ? membership.survey.contactOf(member.leader) : undefined),
       peers: (deadlineMs, done) => membership.survey.begin(deadlineMs, done),
       snapshot: (deadlineMs, done) => snapshots.calls.begin(apply.applied, deadlineMs, done),

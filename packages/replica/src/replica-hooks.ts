@@ -2,7 +2,7 @@ import type { ConsensusError, Failure, IncarnationProgress, Index, MemberId, Sta
 import type { CancelSignal } from './abort-listeners.ts';
 import type { ExecuteOptions } from './replica-facade.ts';
 import type { Done, EventListener } from './replica.ts';
-import type { MemberContact, PeerStatus, SnapshotInfo } from './replica-status.ts';
+import type { MemberContact, PeerStatus, ReplicaStatus, SnapshotInfo } from './replica-status.ts';
 
 /**
  * What `@quorate/member` builds `watch`, `events` and `whileLeader` on; programs use those instead. All callbacks run inside a
@@ -46,6 +46,8 @@ export interface ReplicaHooks {
   marksOf?(peer: MemberId): ((sequence: number) => boolean) | undefined;
   /** Returns the peers' progress that is not in the journal yet, for the option `peerProgress` of a replica that shares the journal. */
   takePeerProgress?(): readonly IncarnationProgress[];
+  /** Returns a few fields of `status()` at a fraction of its cost, for a node that reads them for all its groups after a failover. */
+  outline?(): Pick<ReplicaStatus, 'config' | 'role'> & { readonly snapshot: { readonly bytes: number } };
   /** Returns the leader while it is known to be working. */
   leader?(): MemberContact | undefined;
   /** Asks the other members how far they are. Those that have not answered by `deadlineMs` are reported as unreachable. */

@@ -6,6 +6,7 @@ import type { GroupRecord, PlacedReplica } from '../directory/records.ts';
 import { replicaUrl } from '../identifiers.ts';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
+import { outlineOf } from '../replicas/hosted-replica.ts';
 import { Alarm } from './alarm.ts';
 import { changeVoters, futureVoters, isChanging, sameMembers } from './change-voters.ts';
 
@@ -66,7 +67,7 @@ export class Mover {
       const [hosted, record] = [replicas.of(group), directory.groups.get(group)];
       if (hosted?.replica === undefined || !hosted.isLeader || record === undefined) return [];
       const { member, replica } = hosted;
-      const { config } = replica.status();
+      const { config } = outlineOf(replica);
       // Another event follows both the genesis and a joint configuration.
       return config.id === 0 || config.next !== undefined || isSettled(record, config) ? [] : { group, member, replica, config };
     });

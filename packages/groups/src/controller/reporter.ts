@@ -2,6 +2,7 @@ import { sameEpoch } from '@quorate/interface';
 import type { Epoch, MemberId } from '@quorate/interface';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
+import { outlineOf } from '../replicas/hosted-replica.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 import { Alarm } from './alarm.ts';
 
@@ -33,10 +34,10 @@ export function reportOf(context: ControlContext, changed?: Iterable<HostedRepli
   return {
     isFull: changed === undefined,
     ...(stuck.length > 0 && { stuck }),
-    leaders: hosted.filter(leads).map(({ member, replica }) => [member, replica?.status().snapshot.bytes ?? 0]),
+    leaders: hosted.filter(leads).map(({ member, replica }) => [member, replica ? outlineOf(replica).snapshot.bytes : 0]),
     failed: members(({ state }) => state === 'failed'),
     others: changed === undefined ? [] : members((one) => !leads(one) && one.state !== 'failed'),
-    reachable: directoryReplica.status().config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
+    reachable: outlineOf(directoryReplica).config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
     ...(meter.isYielding && { awake: [...replicas.all()].filter(leadsAwake).map(({ member }) => member) }),
   };
 }

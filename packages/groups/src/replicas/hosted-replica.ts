@@ -4,7 +4,7 @@ import type { Failure, MemberId, StateMachine, Storage } from '@quorate/interfac
 import { splitCode } from '@quorate/interface/internal';
 import { callEngine, warnOfHang } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
-import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
+import type { Replica, ReplicaEvent, ReplicaHooks, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { engineKey } from '@quorate/replica/internal';
 import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
 import type { NodeId } from '../identifiers.ts';
@@ -191,12 +191,17 @@ export class HostedReplica {
 
   private refresh(): void {
     if (this.replica === undefined) return;
-    const { config, role } = this.replica.status();
+    const { config, role } = outlineOf(this.replica);
     const info = (id: MemberId | undefined) => config.members.find((member) => member.id === id);
     this.isLeader = role?.role === 'leader';
     this.leaderNode = parseReplicaUrl(info(role?.leader)?.peerUrls[0])?.node;
     this.staysVoter = config.voters.includes(this.member) && info(this.member)?.becomes === undefined;
   }
+}
+
+/** Returns the role, the configuration and the snapshot's size. A replica from the option `createReplica` may have no hooks. */
+export function outlineOf(replica: Replica): ReturnType<NonNullable<ReplicaHooks['outline']>> {
+  return replica.hooks?.outline?.() ?? replica.status();
 }
 
 /** The directory chooses the ids of new members, and passes them in their URLs. */
