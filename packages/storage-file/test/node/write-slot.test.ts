@@ -53,9 +53,14 @@ it('a write waits behind an earlier message', async () => {
 });
 
 it.each([
-  ['a short write', 'writeSync', () => 1, { error: null, result: 1 }],
-  ['a failed write', 'writeSync', () => expect.fail('full'), { error: { message: 'full' }, report: { sync: undefined } }],
-  ['a failed sync', 'fdatasyncSync', () => expect.fail('lost'), { result: 3, report: { sync: { error: { message: 'lost' } } } }],
+  ['a short write', 'writeSync', (): number => 1, { error: null, result: 1 }],
+  ['a failed write', 'writeSync', (): never => expect.fail('full'), { error: { message: 'full' }, report: { sync: undefined } }],
+  [
+    'a failed sync',
+    'fdatasyncSync',
+    (): never => expect.fail('lost'),
+    { result: 3, report: { sync: { error: { message: 'lost' } } } },
+  ],
 ] as const)('the slot reports %s', async (_, call, fault, answer) => {
   const threads = localThreads();
   const { write } = threadWithFile();
