@@ -51,10 +51,10 @@ export interface StateWorkload<Command = unknown, Arguments extends unknown[] = 
   readonly state: StateDefinition<object, Command, unknown>;
   /** Returns the next command. */
   readonly command: (...given: Arguments) => NoInfer<Command>;
-  /** Returns the next query, such as `{ type: 'size' }`. It is required if the state has queries and `readShare` is above 0. */
+  /** Returns the next query, such as `{ type: 'size' }`. */
   readonly read?: (...given: Arguments) => { readonly type: string };
   /**
-   * The share of operations that are linearizable reads, from 0 to 1. For a state without queries they are read barriers, as before a
+   * The share of operations that are linearizable reads, from 0 to 1. Without a `read` they are read barriers, as before a
    * `member.read` with a function. Default: 0, or 0.5 if there is a `read`.
    */
   readonly readShare?: number;

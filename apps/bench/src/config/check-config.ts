@@ -53,13 +53,11 @@ function workloadProblems(path: string, workload: unknown): readonly string[] {
   if (has('state') === has('stateMachine')) problems.push(`${path} needs either state or stateMachine.`);
   if (!has('command')) problems.push(`${path} needs command, a function that returns the next command.`);
   const { state } = workload;
-  const [query] = isObject(state) && isObject(state['queries']) ? Object.keys(state['queries']) : [];
-  if (has('state') && has('read') && query === undefined)
+  const hasQueries = isObject(state) && isObject(state['queries']) && Object.keys(state['queries']).length > 0;
+  if (has('state') && has('read') && !hasQueries)
     problems.push(`${path} has read, but its state has no queries. Add the query to the state, or leave out read.`);
-  if ((has('stateMachine') || query !== undefined) && !has('read') && Number(workload['readShare']) > 0) {
-    const next = query === undefined ? 'request' : `query, such as () => ({ type: '${query}' })`;
-    problems.push(`${path} has a readShare, so it needs read, a function that returns the next ${next}.`);
-  }
+  if (has('stateMachine') && !has('read') && Number(workload['readShare']) > 0)
+    problems.push(`${path} has a readShare, so it needs read, a function that returns the next request.`);
   return problems;
 }
 

@@ -21,13 +21,18 @@ import { faultsId, faultsSection } from './sections/faults.ts';
 import { hostsSection } from './sections/hosts.ts';
 import { loadCurveSection } from './sections/load-curves.ts';
 import { partsSection } from './sections/parts.ts';
-import { simulatedSystemsSection } from './sections/simulated-systems.ts';
+import { simulatedSystemsSection } from './sections/simulated/simulated-systems.ts';
 import { failoverSection } from './sections/failover.ts';
 import { lockHandoverSection } from './sections/lock-handover.ts';
 import { latencySection } from './sections/latency.ts';
 import { checkPerfSection, machineSection, missingId, missingSection } from './sections/machine.ts';
-import { simulatedCommits, simulatedFailovers, simulatedRegions, simulatedRemainders } from './sections/simulated-tables.ts';
-import { simulatedFindings } from './sections/simulated-findings.ts';
+import {
+  simulatedCommits,
+  simulatedFailovers,
+  simulatedRegions,
+  simulatedRemainders,
+} from './sections/simulated/simulated-tables.ts';
+import { simulatedFindings } from './sections/simulated/simulated-findings.ts';
 import { throughputSection } from './sections/throughput.ts';
 import { diskSection, simulatedDiskId } from './sections/disk.ts';
 import { timersId, timersSection } from './sections/timers.ts';
@@ -111,8 +116,8 @@ function ownDocument(measured: BenchResult): ReportDocument | undefined {
 
 /** Keeps only the warnings about timers and the disk, the faults, the summary, the types of calls and what was not measured. */
 export function answersOnly(document: ReportDocument): ReportDocument {
-  const kept = [timersId, simulatedDiskId, faultsId, answerId, callsId, missingId];
-  return { ...document, sections: document.sections.filter(({ id }) => kept.includes(id)) };
+  const kept = new Set([timersId, simulatedDiskId, faultsId, answerId, callsId, missingId]);
+  return { ...document, sections: document.sections.filter(({ id }) => kept.has(id)) };
 }
 
 /** Removes the empty columns from a section's tables. */

@@ -26,8 +26,12 @@ test('a workload in the form of fuzz runs its mutations and queries, and its ref
   expect(calls.reduce((sum, { count }) => sum + count, 0)).toBe(100);
 });
 
-test('the reads of a state without queries are listed as barriers', async () => {
-  expect((await simulated('barriers')).calls?.map(({ type }) => type)).toEqual(['', 'barrier']);
+test('the reads of a workload without read are listed as barriers', async () => {
+  const { calls = [] } = await simulated('barriers');
+  expect(calls.map(({ type }) => type)).toEqual(['', 'barrier']);
+  const older = sampleResult();
+  const document = reportDocument({ measured: { ...older, cells: older.cells.map((cell) => ({ ...cell, calls })) } });
+  expect(markdownReport(document)).toContain('A read barrier runs no query. To measure a query');
 });
 
 test('the types beyond the first twenty are counted together', async () => {

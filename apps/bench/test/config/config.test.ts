@@ -68,10 +68,13 @@ describe('a config', () => {
     [{ workloads: { a: { command: sqlite } } }, 'needs either state or stateMachine'],
     [{ workloads: { a: { state: stack, command: sqlite, readShare: 50 } } }, 'readShare is 50. It must be a number from 0 to 1'],
     [{ workloads: { a: { stateMachine: sqlite, command: sqlite, readShare: 1 } } }, 'so it needs read'],
-    [{ workloads: { a: { state: sized, command: sqlite, readShare: 0.1 } } }, "the next query, such as () => ({ type: 'size' })"],
     [{ workloads: { a: { state: stack, command: sqlite, read: sqlite } } }, 'has read, but its state has no queries'],
   ])('has one clear problem in case %#', (config, problem) => {
     expect(configProblems(config)).toEqual([expect.stringContaining(problem)]);
+  });
+
+  it('may have a readShare without read, also for a state with queries', () => {
+    expect(configProblems({ workloads: { a: { state: sized, command: sqlite, readShare: 0.1 } } })).toEqual([]);
   });
 
   it('gives equal parts equal names, and different parts different names', () => {

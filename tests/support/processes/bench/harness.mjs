@@ -36,7 +36,8 @@ export function main(run) {
 
 /** With a delay such as `2ms`, runs the script again as `quorate-bench --sync-delay` would, and exits with the script's code. */
 export async function delaySyncs(text) {
-  const delayMs = parseSyncDelay(text) ?? refuse(`--sync-delay takes a time of at most 100ms, such as 2ms, not "${text}".`);
+  const delayMs = parseSyncDelay(text);
+  if (delayMs === undefined) refuse(`--sync-delay takes a time of at most 100ms, such as 2ms, not "${text}".`);
   if (delayMs === 0) return;
   if (areSyncsDelayed(delayMs)) return console.log(`The disk's speed is simulated: every sync waits ${delayMs} ms.`);
   const outcome = await runWithSyncDelay(delayMs, [...process.execArgv, ...process.argv.slice(1)]);

@@ -13,6 +13,8 @@ export const callsId = 'calls';
 export const refusalNote =
   'A call is refused if its mutation or query throws. All rates and latencies include the refused calls.';
 
+const barrierNote = 'A read barrier runs no query. To measure a query, give the workload a function read that returns the query.';
+
 /** Builds the section on each type of call in a config's workloads, from real processes or else from virtual time. */
 export function callsSection(measured: BenchResult | undefined, simulated: SimulatedSystems | undefined): Section | undefined {
   const real = measured === undefined ? [] : measuredRows(measured);
@@ -30,9 +32,8 @@ export function callsSection(measured: BenchResult | undefined, simulated: Simul
       rows,
     };
   });
-  return all.length === 0
-    ? undefined
-    : { id: callsId, heading: 'Types of calls', brief: true, blocks: [...tables, prose(refusalNote)] };
+  const notes = [refusalNote, ...(all.some(({ cells }) => cells[1] === 'read barrier') ? [barrierNote] : [])].map(prose);
+  return all.length === 0 ? undefined : { id: callsId, heading: 'Types of calls', brief: true, blocks: [...tables, ...notes] };
 }
 
 /** Names a type of call, such as `book` or `read guest`. */

@@ -1,7 +1,7 @@
-import type { Finding, SimulatedResult } from '../../studies/simulated/simulated-result.ts';
-import type { Check, Section } from '../document.ts';
-import { prose } from '../document.ts';
-import { capital } from '../format.ts';
+import type { Finding, SimulatedResult } from '../../../studies/simulated/simulated-result.ts';
+import type { Check, Section } from '../../document.ts';
+import { prose } from '../../document.ts';
+import { capital } from '../../format.ts';
 
 /** Builds the section on whether the theoretical predictions hold. */
 export function simulatedFindings(result: SimulatedResult): Section {

@@ -1,8 +1,8 @@
-import { median } from '../../measure/statistics/median.ts';
-import type { Block, Section } from '../document.ts';
-import { columns, prose } from '../document.ts';
-import { byteSize, counted, exactMs, interval, plain } from '../format.ts';
-import type { SimulatedSystems } from '../result/simulated-systems.ts';
+import { median } from '../../../measure/statistics/median.ts';
+import type { Block, Section } from '../../document.ts';
+import { columns, prose } from '../../document.ts';
+import { byteSize, counted, exactMs, interval, plain } from '../../format.ts';
+import type { SimulatedSystems } from '../../result/simulated-systems.ts';
 
 /** Builds the section with a config's systems in virtual time, which also says what was left out there. */
 export function simulatedSystemsSection({ rows, leftOut, members, delayMs }: SimulatedSystems, hasHeatMap: boolean): Section {

@@ -4,12 +4,12 @@ import type {
   PlacementRow,
   RegionsResult,
   SimulatedResult,
-} from '../../studies/simulated/simulated-result.ts';
-import { isAsPredicted } from '../../studies/simulated/predictions.ts';
-import type { Block, Cell, Section } from '../document.ts';
-import { columns, prose } from '../document.ts';
-import { byteSize, exactMs, interval, percentage, plain, whole } from '../format.ts';
-import { variantName } from '../systems.ts';
+} from '../../../studies/simulated/simulated-result.ts';
+import { isAsPredicted } from '../../../studies/simulated/predictions.ts';
+import type { Block, Cell, Section } from '../../document.ts';
+import { columns, prose } from '../../document.ts';
+import { byteSize, exactMs, interval, percentage, plain, whole } from '../../format.ts';
+import { variantName } from '../../systems.ts';
 
 /** Formats a measured figure, and adds the predicted one if they differ. */
 function comparedCell(one: Compared): Cell {
