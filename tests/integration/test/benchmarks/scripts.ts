@@ -45,6 +45,6 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   [`${services}/stale-reads.bench.mjs`]: { args: '--protocols raft --tries 10' },
   [`${services}/transports.bench.mjs`]: { args: '--pairs 1 --seconds 0.1' },
   [`${services}/release.bench.mjs`]: { args: '--release . --starts 1 --trials 1 --scale 0.005' },
-  [`${services}/write-path.bench.mjs`]: { args: '--rounds 1 --scale 0.005 --heap tuned' },
+  [`${services}/write-path.bench.mjs`]: { args: '--rounds 1 --scale 0.005 --heap tuned --state mutations --baseline .' },
   [`${services}/zookeeper.bench.mjs`]: { args: '--rounds 1 --warm-up 0.2 --pipelined 100 --sessions 10' },
 };

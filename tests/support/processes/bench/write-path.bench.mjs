@@ -1,9 +1,11 @@
 // What a call with 256 bytes costs three processes with Raft and files, cold and warm. `cold` is the first fifth of the warm-up. With
 // --baseline, this checkout and another built one take turns in slices of about 0.1 s, so that the machine's noise affects both alike.
-// Usage: node tests/support/processes/bench/write-path.bench.mjs [--parts member-1,member-64,member-1024,space,put,get,health,table]
-//   [--baseline CHECKOUT] [--heap default|tuned] [--rounds 20] [--scale 1] [--profile FOLDER] [--sync-delay 2ms]
-// --heap tuned lets this checkout's embedding programs call tuneHeap, and --scale multiplies all counts. --profile records the warm rounds
-// of this checkout with perf, into FOLDER/PART.data. The number in a part's name is its commands in flight; put and get use gRPC.
+// Usage: node tests/support/processes/bench/write-path.bench.mjs [--baseline CHECKOUT] [--rounds 20] [--scale 1] [--sync-delay 2ms]
+//   [--parts member-1,member-64,member-1024,records-1,records-16,records-1024,space,put,get,health,table]
+//   [--heap default|tuned] [--state commands|mutations] [--profile FOLDER]
+// The number in a part's name is its commands in flight; put and get use gRPC. --scale multiplies all counts.
+// Three flags apply to this checkout only: --heap tuned lets the embedding programs call tuneHeap, --state mutations changes the records
+// with mutations, and --profile records the warm rounds with perf, into FOLDER/PART.data.
 // In the report, `this` is this checkout. Parentheses hold 95 % intervals, or ranges with fewer than six rounds.
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
@@ -15,8 +17,17 @@ import { canProfile, profile } from './write-path/profile.mjs';
 import { subjects } from './write-path/subjects.mjs';
 
 const flags = readFlags(
-  { parts: Object.keys(subjects), baseline: '', heap: 'default', rounds: 20, scale: 1, profile: '', 'sync-delay': '0ms' },
-  { choices: { heap: ['default', 'tuned'] } },
+  {
+    parts: Object.keys(subjects),
+    baseline: '',
+    heap: 'default',
+    state: 'commands',
+    rounds: 20,
+    scale: 1,
+    profile: '',
+    'sync-delay': '0ms',
+  },
+  { choices: { heap: ['default', 'tuned'], state: ['commands', 'mutations'] } },
 );
 const isProfiled = flags.profile !== '';
 if (isProfiled && flags.baseline !== '') refuse('--profile slows this checkout, so leave out --baseline.');
@@ -25,7 +36,12 @@ if (flags.baseline !== '' && !existsSync(join(flags.baseline, 'packages/server/d
   refuse(`--baseline ${flags.baseline} is not a built checkout. Clone the repository there, and run "npm run build" in it.`);
 
 const versions = {
-  this: { checkout: fileURLToPath(new URL('../../../..', import.meta.url)), tunesHeap: flags.heap === 'tuned', isProfiled },
+  this: {
+    checkout: fileURLToPath(new URL('../../../..', import.meta.url)),
+    tunesHeap: flags.heap === 'tuned',
+    stateStyle: flags.state,
+    isProfiled,
+  },
   ...(flags.baseline !== '' && { baseline: { checkout: resolve(flags.baseline) } }),
 };
 

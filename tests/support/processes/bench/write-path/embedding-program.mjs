@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 
-const { checkout, kind, port, tunesHeap, ...options } = JSON.parse(process.argv[2]);
-const { openMember, openNode, tuneHeap } = await import(pathToFileURL(join(checkout, 'packages/server/dist/index.js')).href);
+const { checkout, kind, port, tunesHeap, stateStyle, ...options } = JSON.parse(process.argv[2]);
+const { defineState, openMember, openNode, tuneHeap } = await import(
+  pathToFileURL(join(checkout, 'packages/server/dist/index.js')).href
+);
 if (tunesHeap) tuneHeap();
 
 const open = {
@@ -22,6 +24,30 @@ const open = {
     };
     const member = await openMember({ ...options, snapshotCount: 100_000, stateMachine });
     return { isCaller: () => member.status().ready, write: () => member.execute(command) };
+  },
+
+  /** A write changes one of 100 000 records, which the first write creates. */
+  async records() {
+    const [count, batch] = [100_000, 5000];
+    const functions = {
+      fill(state, { from }) {
+        for (let id = from; id < from + batch; id++) state.records[`r${id}`] = { id, owner: 'ann', writes: 0 };
+      },
+      change: (state, { id }) => ++state.records[`r${id}`].writes,
+    };
+    const state = defineState({ name: 'records', initial: { records: {} }, [stateStyle]: functions });
+    const member = await openMember({ ...options, state });
+    const fill = async () => {
+      for (let from = 0; from < count; from += batch) await member.execute({ type: 'fill', from });
+    };
+    let [filled, writes] = [undefined, 0];
+    return {
+      isCaller: () => member.status().ready,
+      async write() {
+        await (filled ??= fill());
+        return member.execute({ type: 'change', id: (writes++ * 7919) % count });
+      },
+    };
   },
 
   /** Each caller has a group, which the first node creates. */

@@ -10,14 +10,14 @@ import { keepSending } from '../http-load.mjs';
 const program = fileURLToPath(new URL('embedding-program.mjs', import.meta.url));
 
 /** The callers are in the leader of a member, and in all three nodes of a space. */
-export async function openEmbedded(own, { checkout, nodeFlags, tunesHeap }, kind, inFlight) {
+export async function openEmbedded(own, { checkout, nodeFlags, tunesHeap, stateStyle = 'commands' }, kind, inFlight) {
   const command = (plan, { name, clientPort: port, directory }) => {
     const members = Object.fromEntries(plan.members.map((other) => [other.name, `tcp://127.0.0.1:${other.peerPort}`]));
     return [
       process.execPath,
       ...nodeFlags,
       program,
-      JSON.stringify({ checkout, kind, port, name, members, directory, tunesHeap }),
+      JSON.stringify({ checkout, kind, port, name, members, directory, tunesHeap, stateStyle }),
     ];
   };
   const cluster = await own(() => createCluster({ program, command }));
@@ -113,6 +113,9 @@ export const subjects = {
   'member-1': { open: embedded('member', 1), warmUp: 10_000 },
   'member-64': { open: embedded('member', 64), warmUp: 400_000 },
   'member-1024': { open: embedded('member', 1024), warmUp: 1_000_000 },
+  'records-1': { open: embedded('records', 1), warmUp: 10_000 },
+  'records-16': { open: embedded('records', 16), warmUp: 100_000 },
+  'records-1024': { open: embedded('records', 1024), warmUp: 400_000 },
   space: { open: embedded('space', 256), warmUp: 100_000 },
   put: { open: (own, version) => openStore(own, version, 'Put'), warmUp: 200_000 },
   get: { open: (own, version) => openStore(own, version, 'Range'), warmUp: 400_000 },
