@@ -1,9 +1,10 @@
 // Three members of quorate-health against three Consul servers, on this machine's disk and in interleaved rounds: key writes with 64 in
 // flight, and the pause of writes when the leader is killed.
 // Usage: node apps/health/bench/consul.bench.mjs PATH-OF-CONSUL [PROTOCOL] [--rounds 5] [--seconds 3] [--warm-up 100000]
+//   [--sync-delay 2ms]
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startHealthCluster } from '@quorate/processes';
-import { compare, createCluster, main, readFlags, until } from '../../../tests/support/processes/bench/harness.mjs';
+import { compare, createCluster, delaySyncs, main, readFlags, until } from '../../../tests/support/processes/bench/harness.mjs';
 import { keepSending, measureLoad, warmUp } from '../../../tests/support/processes/bench/http-load.mjs';
 
 const {
@@ -11,7 +12,11 @@ const {
   rounds,
   seconds,
   'warm-up': warmUpCount,
-} = readFlags({ rounds: 5, seconds: 3, 'warm-up': 100_000 }, { allowPositionals: true, mayBeZero: ['warm-up'] });
+  'sync-delay': syncDelay,
+} = readFlags(
+  { rounds: 5, seconds: 3, 'warm-up': 100_000, 'sync-delay': '0ms' },
+  { allowPositionals: true, mayBeZero: ['warm-up'] },
+);
 const [program, protocol = 'raft'] = positionals;
 if (program === undefined) throw new Error('Pass the path of the consul program.');
 let writes = 0;
@@ -67,6 +72,7 @@ async function measurePause(cluster) {
   return { 'pause in ms': pauseMs };
 }
 
+await delaySyncs(syncDelay);
 await main(async (own) => {
   const clusters = { 'quorate-health': await own(() => startHealthCluster({ protocol })), Consul: await startConsul(own) };
   for (const cluster of Object.values(clusters)) await untilReady(cluster);

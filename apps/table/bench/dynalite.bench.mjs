@@ -1,9 +1,11 @@
 // Three nodes of quorate-table, which sync every write, against one dynalite with files, which syncs none. Both use this machine's disk,
 // in interleaved rounds with 64 calls in flight.
 // Usage: node apps/table/bench/dynalite.bench.mjs PATH-OF-DYNALITE/cli.js [PROTOCOL] [--rounds 5] [--seconds 3] [--warm-up 100000]
+//   [--sync-delay 2ms]
 // `npm run test:interop -- --clients dynalite --install-only` installs it at .cache/interop/dynalite-abi*/node_modules/dynalite/cli.js.
 import {
   createCluster,
+  delaySyncs,
   main,
   measureRounds,
   readFlags,
@@ -17,7 +19,11 @@ const {
   rounds,
   seconds,
   'warm-up': warmUpCount,
-} = readFlags({ rounds: 5, seconds: 3, 'warm-up': 100_000 }, { allowPositionals: true, mayBeZero: ['warm-up'] });
+  'sync-delay': syncDelay,
+} = readFlags(
+  { rounds: 5, seconds: 3, 'warm-up': 100_000, 'sync-delay': '0ms' },
+  { allowPositionals: true, mayBeZero: ['warm-up'] },
+);
 const [program, protocol = 'raft'] = positionals;
 if (program === undefined) throw new Error("Pass the path of dynalite's cli.js.");
 const keysPerConnection = 16;
@@ -88,6 +94,7 @@ function measure({ members, workload }) {
   return measureLoad({ members }, { targets: members, seconds, requestsOf });
 }
 
+await delaySyncs(syncDelay);
 await main(async (own) => {
   const clusters = {
     Quorate: await own(() => createCluster(serviceProgram('table'), { protocol })),

@@ -3,12 +3,13 @@
 // Usage: node tests/support/processes/bench/zookeeper.bench.mjs [--parts lock,neighbor,failover,memory] [--protocol raft] [--rounds 5]
 //   [--warm-up 30]   seconds of writes for each cluster before the first measurement, in which both compile their code
 //   [--pipelined 50000] [--sessions 10000]   the sizes of the parts neighbor and memory
+//   [--sync-delay 2ms]
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { startLockEnsemble, startZooKeeper } from '@quorate/processes';
 import { software } from '../../../../tooling/interop/software.mjs';
-import { compare, main, quantile, protocols, readFlags, scope } from './harness.mjs';
+import { compare, delaySyncs, main, quantile, protocols, readFlags, scope } from './harness.mjs';
 import { failover } from './zookeeper/failover.mjs';
 import { memory } from './zookeeper/memory.mjs';
 import { neighbor } from './zookeeper/neighbor.mjs';
@@ -16,9 +17,10 @@ import { writes } from './zookeeper/writes.mjs';
 
 const names = ['lock', 'neighbor', 'failover', 'memory'];
 const flags = readFlags(
-  { parts: names, protocol: 'raft', rounds: 5, 'warm-up': 30, pipelined: 50_000, sessions: 10_000 },
+  { parts: names, protocol: 'raft', rounds: 5, 'warm-up': 30, pipelined: 50_000, sessions: 10_000, 'sync-delay': '0ms' },
   { choices: { protocol: protocols }, mayBeZero: ['warm-up'] },
 );
+await delaySyncs(flags['sync-delay']);
 const { rounds, pipelined, sessions } = flags;
 const jars = await software.zookeeper();
 
