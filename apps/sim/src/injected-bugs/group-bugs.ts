@@ -107,15 +107,15 @@ export const groupBugs: readonly KnownBug[] = [
     },
     {
       replica(replica, record) {
-        const status = replica.status.bind(replica);
-        replica.status = () => {
-          const { config, ...rest } = status();
+        const outline = () => {
+          const { config, ...rest } = replica.status();
           const hasJoined = record()?.replicas.every(({ genesis }) => genesis !== undefined) === true;
           if (!hasJoined || config.members.every(({ becomes }) => becomes?.leaves !== true)) return { ...rest, config };
           const members = config.members.flatMap(({ becomes, ...member }) => (becomes?.leaves === true ? [] : member));
           const voters = members.map(({ id }) => id);
           return { ...rest, config: { ...config, members, voters, learners: [] } };
         };
+        Object.assign(replica.hooks ?? {}, { outline });
         return replica;
       },
     },
