@@ -160,8 +160,9 @@ export class SharedState<M> {
     return (this.role = { ...role, epoch: reportedEpoch(this.protocols.era, role.epoch) });
   }
 
+  /** A member that still replays its log has no core. No drain would clear the request, so each turn would ask for the next. */
   requestDrain(): void {
-    this.needsDrain = true;
+    this.needsDrain = this.core !== undefined;
   }
 
   /** Returns the core's effects, unless it has had no input. */

@@ -9,6 +9,7 @@ import { LearnerThrottle } from '../../src/snapshots/learner-throttle.ts';
 import { noteCommit } from '../../src/snapshots/token-bucket.ts';
 import { Cluster } from '../fixtures/cluster.ts';
 import { lineKind } from '../fixtures/cores/line-core.ts';
+import { durableCluster } from '../fixtures/durable-cluster.ts';
 import { Register } from '../fixtures/machines/register.ts';
 
 const mib = 1024 * 1024;
@@ -64,6 +65,26 @@ describe('a replica on a node', () => {
     cluster.world.pass(1);
     expect(node.replica.status().counters.lateTurns).toBe(1);
     expect(node.events.filter((event) => event.type === 'log' && event.level === 'warn')).toEqual([]);
+  });
+
+  test('sleeps while its replay waits for a checkpoint, although a trim falls due', () => {
+    const { cluster, machine, write } = durableCluster(lineKind, { members: 1, shared: shareResources(limits) });
+    cluster.start();
+    write(10);
+    cluster.world.pass(1000);
+    cluster.crash(1);
+    const { replica } = cluster.recreate(1);
+    const engine = Object.assign(machine(1), { capacity: 1, commitMs: 3000 });
+    const apply = engine.apply.bind(engine);
+    engine.apply = (...given) => (cluster.world.work(20), apply(...given));
+    replica.start(() => {});
+    const turns = (): number => replica.status().counters.turns;
+    cluster.world.until(() => engine.saved > 0 || turns() > 1000, 'the first checkpoint');
+    expect(replica.status().state).toBe('starting');
+    expect(turns()).toBeLessThan(100);
+    engine.commitMs = 1;
+    cluster.world.until(() => replica.status().state === 'running', 'the end of the replay');
+    expect(engine.applied).toHaveLength(10);
   });
 
   test('gives back what it holds when it fails', () => {
