@@ -89,13 +89,16 @@ function hasEntryShape(target: unknown): boolean {
   return stem !== undefined && conditions['types'] === `./dist/${stem}.d.ts` && conditions['default'] === `./dist/${stem}.js`;
 }
 
-/** `dist` and `src` are always published; `bin`, `page` and `proto` where they exist. */
+/** Every manifest lists `dist` and `src`, and the other published folders where they exist. Of `src`, only the compiler's output is packed. */
 function published({ folder, manifest }: WorkspacePackage, files: readonly SourceFile[]): string[] {
   const wrong: string[] = [];
   const has = (name: string): boolean => files.some(({ path }) => path.startsWith(`${folder}/${name}/`));
-  const expected = ['dist', 'src', ...['bin', 'page', 'proto'].filter(has)];
+  const expected = ['dist', 'src', ...['bin', 'native', 'page', 'proto'].filter(has)];
   if ((manifest.files ?? []).toSorted().join() !== expected.toSorted().join())
     wrong.push(`files: write ${JSON.stringify(expected)}`);
+  for (const { path } of files)
+    if (path.startsWith(`${folder}/src/`) && !path.endsWith('.ts'))
+      wrong.push(`${path} would be missing in the published package: move it to bin, native, page or proto`);
   if (JSON.stringify(manifest.publishConfig) !== publishConfig) {
     wrong.push(`publishConfig: write ${publishConfig}; release:publish chooses registry and provenance`);
   }

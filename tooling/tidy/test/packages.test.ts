@@ -42,6 +42,13 @@ describe('the shape of a manifest', () => {
     expect(complaints(packageShape, licence, manifest('apps/kv'), bin).join()).toContain('quorate-kv.mjs');
   });
 
+  test('refuses a file among the sources that the compiler does not publish', () => {
+    const program = file('apps/bench/src/launcher.c', '');
+    expect(complaints(packageShape, licence, manifest('apps/bench'), program)).toEqual([
+      expect.stringContaining('launcher.c would be missing'),
+    ]);
+  });
+
   test('leaves private packages alone', () => {
     expect(complaints(packageShape, manifest('tooling/tidy', { private: true, files: [] }))).toEqual([]);
   });

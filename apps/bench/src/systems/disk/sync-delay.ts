@@ -47,7 +47,7 @@ export async function runWithSyncDelay(delayMs: number, argv: readonly string[])
 /** Compiles the launcher and tries it. Returns what went wrong, if anything. */
 function build(launcher: string): string | undefined {
   // This is the same file from `src` and from `dist`.
-  const source = fileURLToPath(new URL('../../../src/systems/disk/delay-syncs.c', import.meta.url));
+  const source = fileURLToPath(new URL('../../../native/delay-syncs.c', import.meta.url));
   const compiled = spawnSync('cc', ['-O2', '-o', launcher, source], { encoding: 'utf8' });
   if (compiled.status !== 0) {
     const cause =

@@ -71,7 +71,7 @@ export async function buildPeers({ directory, children }: Pick<BenchRun, 'direct
 
 function startBuild(program: string): { readonly problem: Promise<string | undefined>; close(): Promise<void> } {
   const child = spawn('go', ['build', '-mod=readonly', '-buildvcs=false', '-o', program, '.'], {
-    cwd: fileURLToPath(new URL('src/studies/versus/embedded/peers', packageRoot)),
+    cwd: fileURLToPath(new URL('native/peers', packageRoot)),
     env: { ...process.env, GOWORK: 'off' },
     stdio: ['ignore', 'ignore', 'pipe'],
   });
