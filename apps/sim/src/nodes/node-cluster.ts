@@ -98,11 +98,11 @@ export class NodeCluster {
         if (Number(machine.lastStatus?.journal?.['relocatedBytes']) > 0) this.count('journal copied live records');
         this.contexts.delete(machine);
       },
-      event: (member, event) => {
+      // A leader of Multi-Paxos is already a candidate of the new voters when it reports the commit, so every member counts.
+      event: (_member, event) => {
         if (
           event.type === 'config' &&
           event.stage === 'committed' &&
-          member.role?.role === 'leader' &&
           event.config.voters.join() !== cluster.genesis.voters.join()
         )
           this.count('voters of the directory changed');
