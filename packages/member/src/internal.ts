@@ -32,6 +32,7 @@ export { holdWatch } from './changes/hold-watch.ts';
 export { TimeSlices } from './changes/time-slices.ts';
 export { callSamples } from './call-samples.ts';
 export { decodeResult, encodeQuery, rethrowWithAdvice } from './queries/query-messages.ts';
+export { commandTypesOf } from './state/deploys/command-checks.ts';
 export { encodeWorkloadQuery, isQueryRefused } from './queries/workload-queries.ts';
 export { timedOf } from './state/deploys/plain-deploys.ts';
 export { slownessSamples } from './slowness-samples.ts';

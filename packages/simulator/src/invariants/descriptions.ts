@@ -82,6 +82,7 @@ export const invariantDescriptions = {
   'client-history': 'The `history` check given to `fuzz` accepts the calls of all clients.',
   'deterministic-apply': 'The same commands give the same state, replies and events, whenever they are applied.',
   'apply-returns': '`apply` returns a valid reply synchronously, and never throws.',
+  'mutation-returns': 'A mutation stores and returns only JSON values, or refuses on purpose.',
   'query-returns': 'Each query from the `read` given to `fuzz` returns a valid result, or refuses on purpose.',
   'whole-snapshots': 'A state that is restored from a snapshot equals the original, and behaves like it.',
   'true-replies': 'An acknowledged command was applied and gave that reply; one that failed as not applied never is.',

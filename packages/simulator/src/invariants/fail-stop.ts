@@ -18,6 +18,7 @@ const copyCode = 'E_HISTORY_SPLIT';
 const applicationErrors = /^(E_STATE_MACHINE: |a callback that this member was given threw: )/u;
 
 const prepareError = 'E_STATE_MACHINE: prepare of ';
+const mutationError = /^E_STATE_MACHINE: (?:a|the) mutation /u;
 
 /**
  * Checks that a member fails only after an injected fault, reports an error code that fits such a fault, and does nothing
@@ -33,7 +34,7 @@ export function failStop(
   return {
     event(member, event) {
       if (event.type === 'log' && applicationErrors.test(event.text) && !(prepareMayThrow && event.text.startsWith(prepareError)))
-        ledger.violate('clean-end', `member ${member.id}: ${event.text}`);
+        ledger.violate(mutationError.test(event.text) ? 'mutation-returns' : 'clean-end', `member ${member.id}: ${event.text}`);
       if (event.type !== 'fatal') return;
       failed.add(`${member.id}/${member.lives}`);
       checkFailure(member, event.failure.code, event.failure.text);

@@ -1,6 +1,8 @@
 import { argumentError } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
+import { emitWarning } from '@quorate/member/assembly';
+import { commandTypesOf } from '@quorate/member/internal';
 import type { Plan, Violation } from '@quorate/simulator';
 import { FuzzError } from './failure/fuzz-error.ts';
 import { replayToken } from './failure/replay-token.ts';
@@ -40,6 +42,7 @@ export async function fuzz(options: unknown): Promise<FuzzResult> {
   if (replay !== undefined) return replayed(fuzzer, replay);
   let total = nothing;
   let thrown: unknown;
+  let misspelling: string | undefined;
   for (let i = 0; i < seeds; i++) {
     const protocol = fuzzer.protocolOf(firstSeed + i);
     const plan = fuzzer.planOf(protocol, firstSeed + i, seconds);
@@ -47,12 +50,26 @@ export async function fuzz(options: unknown): Promise<FuzzResult> {
     if (run.violations.length > 0) throw await shrunkFailure(fuzzer, { protocol, plan, run });
     total = added(total, run);
     thrown ??= run.calls.find(({ cause }) => cause !== undefined)?.cause;
+    misspelling ??= unknownTypeIn(run, fuzzer);
   }
+  if (total.commands === 0) {
+    const why =
+      thrown instanceof Error
+        ? `The first mutation threw ${String(thrown)}`
+        : 'Let command return commands that prepare accepts.';
+    throw argumentError(`no command was applied, so nothing was tested. ${misspelling ?? why}`);
+  }
+  // A test may send such a type on purpose, so the run does not fail.
+  if (misspelling !== undefined) emitWarning(`some calls of fuzz tested nothing. ${misspelling}`);
   const leftOut = fuzzer.leftOut();
-  if (total.commands > 0) return { ...total, ...(leftOut.length > 0 && { leftOut }) };
-  const why =
-    thrown instanceof Error ? `The first mutation threw ${String(thrown)}` : 'Let command return commands that prepare accepts.';
-  throw argumentError(`no command was applied, so nothing was tested. ${why}`);
+  return { ...total, ...(leftOut.length > 0 && { leftOut }) };
+}
+
+/** Describes the first call whose type the state does not declare. The leader refuses such a call before any code of the state runs. */
+function unknownTypeIn({ calls }: FuzzedRun, { name, options: { state } }: Fuzzer): string | undefined {
+  const types: readonly unknown[] | undefined = state && commandTypesOf(state);
+  const call = types && calls.find(({ type }) => !types.includes(type));
+  return call && `The function command returned ${valueText(call.command)}, but ${name} has only the types ${types.join(', ')}.`;
 }
 
 const nothing: FuzzResult = { seeds: 0, commands: 0, unknown: 0, faults: 0 };

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { defineState } from '@quorate/member';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { fuzz, type Random } from '../../src/index.ts';
 import { failureOf } from './fixtures/failure.ts';
 import { lottery } from './fixtures/lottery.ts';
@@ -39,4 +40,25 @@ test('a failure that depends on Math.random in a mutation can be replayed', asyn
 test('a mutation that always throws is reported', async () => {
   const run = fuzz({ ...options, seeds: 1, command: () => ({ type: 'buy', stake: 1 }) });
   await expect(run).rejects.toThrow(/nothing was tested.*odd stake/u);
+});
+
+test('a misspelled type is named, also if other commands are applied', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const run = (...types: [string, ...string[]]) =>
+    fuzz({ ...options, seeds: 1, seconds: 1, command: (random) => ({ type: random.pick(types) as 'buy', stake: 2 }) });
+  const named = /returned \{"type":"by","stake":2\}, but lottery has only the types buy\./u;
+  await expect(run('by')).rejects.toThrow(named);
+  expect(warn).not.toHaveBeenCalled();
+  expect((await run('by', 'buy')).commands).toBeGreaterThan(0);
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(named), 'QuorateWarning');
+});
+
+test.each([
+  ['returns', (_: { sum: number }) => Number.NaN],
+  ['stores', (state: { sum: number }) => void (state.sum = Number.NaN)],
+])('a mutation that %s a value that is not JSON fails its check', async (_, add) => {
+  const state = defineState({ name: 'sum', initial: { sum: 0 }, mutations: { add } });
+  const run = fuzz({ state, command: () => ({ type: 'add' }), seeds: 1, seconds: 1, shrinkRuns: 0 });
+  expect(await failureOf(run)).toMatchObject({ invariant: 'mutation-returns', message: expect.stringContaining('NaN') });
 });

@@ -10,6 +10,11 @@ export function withCommandTypes<Apply extends object>(types: readonly unknown[]
   return Object.assign(apply, { [typesKey]: types });
 }
 
+/** Returns the types of commands that a state declares, or undefined if `defineState` has not made its `apply`. */
+export function commandTypesOf({ apply }: { readonly apply: object }): readonly string[] | undefined {
+  return Reflect.get(apply, typesKey) as readonly string[] | undefined;
+}
+
 export function typeOf(command: unknown): unknown {
   return (command as { readonly type?: unknown } | null)?.type;
 }
@@ -28,7 +33,7 @@ export class CommandChecks {
   #unlogged = 0;
 
   constructor(definition: { readonly name: string; readonly apply: object }, context: () => ApplicationContext | undefined) {
-    const types = Reflect.get(definition.apply, typesKey) as readonly string[] | undefined;
+    const types = commandTypesOf(definition);
     this.types = types && new Set(types);
     this.#name = definition.name;
     this.#context = context;
