@@ -41,7 +41,7 @@ const adviceOf = (faults: FaultStudy, measured?: BenchResult) => headline({ faul
 test('the default is advised among equals, and another system for the partition that stops the default', () => {
   expect(adviceOf(studyOf(usual, protocols.toReversed()))).toEqual([
     'Take Raft: no other system does better outside partial network partitions, and it is the default.',
-    'Take Multi-Paxos instead if links between your members can fail one by one, as between regions. stale-star: writes stop with ZAB and Raft.',
+    'Take Multi-Paxos instead if links between your members can fail one by one, as between regions. In the scenario “stale-star”, writes stop with ZAB and Raft.',
     'In virtual time ZAB, Multi-Paxos and Raft behave alike in 1 of 3 fault scenarios. Another system beats ZAB in 2 and Raft in 1.',
   ]);
 });
@@ -68,7 +68,7 @@ test('one system is advised although each is beaten somewhere', () => {
   const study = studyOf({ none: ['Raft', 'Multi-Paxos'], 'leader-killed': ['Raft', 'ZAB'], 'leader-silent': ['Multi-Paxos'] });
   expect(adviceOf(study).slice(0, 2)).toEqual([
     'Take ZAB: no other system is beaten less often under these faults.',
-    'Take Multi-Paxos instead if the following case matters most to you. leader-killed: writes stop with Raft and ZAB.',
+    'Take Multi-Paxos instead if the following case matters most to you. In the scenario “leader-killed”, writes stop with Raft and ZAB.',
   ]);
 });
 

@@ -44,6 +44,12 @@ test('a report states the time of a sync, and calls a delay simulated before any
   expect(/^## .*\s+.*/mu.exec(report({ settings }))?.[0]).toMatch(/Disk\s+A small .* is simulated: .* waited 2\sms/u);
 });
 
+test('the time of a sync is doubted on a busy machine', () => {
+  const machine = { ...sampleResult().machine, cores: 2, loadAverage: 7 };
+  expect(report({ machine })).toMatch(/in the median\.\s+The machine was busy .* a wait for a CPU\./u);
+  expect(report({})).not.toContain('a wait for a CPU');
+});
+
 test('the reports of hosts and of overload state the time of a sync', () => {
   const host = { name: 'a', address: '127.0.0.1', machine: sampleResult().machine, roundTripsMs: [1, 1] };
   expect(report({ calibration: undefined, hosts: [{ ...host, syncMs: 3 }] })).toMatch(/## Disk\s+a: A small .* took 3.00\sms/u);

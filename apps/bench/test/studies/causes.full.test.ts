@@ -53,7 +53,7 @@ test('the headline names no winner for a rare partition', () => {
   expect(text).toContain('Take Raft: no other system does better outside partial network partitions, and it is the default.');
   expect(text).toContain('Take Multi-Paxos instead if links between your members can fail one by one');
   expect(text).toContain(
-    'Only a stale follower reaches a quorum (5 members): writes stop with Raft and ZAB, because of the protocol.',
+    'In the scenario “Only a stale follower reaches a quorum (5 members)”, writes stop with Raft and ZAB, because of the protocol.',
   );
 });
 

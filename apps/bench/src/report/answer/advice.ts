@@ -67,5 +67,5 @@ function exception(lost: FaultCase): string {
   const names = lost.judgment?.behind.map(({ name }) => name) ?? [];
   const stops = names.every((name) => shareOf(name, lost) < stoppedShare);
   const why = lost.cause === undefined ? '' : `, because of ${lost.cause.kind}`;
-  return `${lost.need}: writes ${stops ? 'stop' : 'wait longer'} with ${listed(names)}${why}.`;
+  return `In the scenario “${lost.need}”, writes ${stops ? 'stop' : 'wait longer'} with ${listed(names)}${why}.`;
 }

@@ -1,9 +1,9 @@
 import { prose } from '../document.ts';
 import type { ReportDocument, Section } from '../document.ts';
-import { counted, exactMs, listed, plain, whole } from '../format.ts';
+import { counted, exactMs, listed, whole } from '../format.ts';
 import type { BenchResult } from '../result/bench-result.ts';
 import type { ManyGroups } from '../result/many-groups.ts';
-import { missingSection } from '../sections/machine.ts';
+import { busyText, missingSection } from '../sections/machine.ts';
 import { protocolName } from '../systems.ts';
 import { processSection } from './process-section.ts';
 import { regionSection } from './region-section.ts';
@@ -41,17 +41,12 @@ export function studyDocument(
   const how: Section = { id: 'method', heading: 'Method', brief: false, blocks: [{ kind: 'facts', items: method }, note] };
   const sections = [
     missingSection(result.notMeasured),
-    processes && { ...processes, blocks: [...busyText(result).map(prose), ...processes.blocks] },
+    processes && { ...processes, blocks: [...busyText(result.machine).map(prose), ...processes.blocks] },
     regions,
     ...closingSections(processes === undefined ? { ...result, warnings: [] } : result, [], [how]),
   ];
   const title = `${names.length === 0 ? 'Nodes' : listed(names)} with ${subject}`;
   return { title, subtitle, sections: sections.flatMap((section) => section ?? []) };
-}
-
-function busyText({ machine: { loadAverage, cores } }: BenchResult): readonly string[] {
-  const text = `The machine was busy before the run, with a load average of ${plain(loadAverage, 1)} on ${counted(cores, 'core')}.`;
-  return loadAverage > cores / 2 ? [text] : [];
 }
 
 function methodOf({ plan }: ManyGroups): Facts {

@@ -3,6 +3,7 @@ import type { Section } from '../document.ts';
 import { duration, exactMs } from '../format.ts';
 import type { BenchResult } from '../result/bench-result.ts';
 import { journalSync } from './calibration.ts';
+import { busyText } from './machine.ts';
 
 /** The id of the section that says that the disk's speed is simulated. */
 export const simulatedDiskId = 'simulated-disk';
@@ -15,9 +16,12 @@ export function diskSentence(syncMs: number | undefined, delayMs = 0): string {
 }
 
 /** Builds the section on the disk, which decides much of every result with real processes. */
-export function diskSection({ calibration, settings: { syncDelayMs }, hosts = [] }: BenchResult): Section | undefined {
+export function diskSection({ calibration, machine, settings: { syncDelayMs }, hosts = [] }: BenchResult): Section | undefined {
+  const localMs = calibration && journalSync(calibration)?.p50Ms;
+  const busy = localMs === undefined ? [] : busyText(machine);
   const sentences = [
-    diskSentence(calibration && journalSync(calibration)?.p50Ms, syncDelayMs),
+    diskSentence(localMs, syncDelayMs),
+    ...busy.map((text) => `${text} The time of a sync may therefore include a wait for a CPU.`),
     ...hosts.flatMap(({ name, syncMs }) => (syncMs === undefined ? [] : `${name}: ${diskSentence(syncMs)}`)),
   ].filter((sentence) => sentence !== '');
   if (sentences.length === 0) return undefined;

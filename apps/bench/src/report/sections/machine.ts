@@ -102,3 +102,9 @@ function ratioStatement({ metric, of, to, median, low, high, pairs }: Ratio): St
     confidence: `${boundsColumn([pairs >= minRounds]).name} ${low.toFixed(2)} to ${high.toFixed(2)}, ${counted(pairs, 'round')}`,
   };
 }
+
+/** Returns a sentence if other programs kept the machine busy. */
+export function busyText({ loadAverage, cores }: BenchResult['machine']): readonly string[] {
+  const text = `The machine was busy before the run, with a load average of ${plain(loadAverage, 1)} on ${counted(cores, 'core')}.`;
+  return loadAverage > cores / 2 ? [text] : [];
+}
