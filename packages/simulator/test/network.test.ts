@@ -22,6 +22,15 @@ test('two ends that dial each other have one link, and the loser of a collision 
   }
 });
 
+test('a dial that is meant for another member at the same address leaves the link alone', () => {
+  const scene = new SimulationContext();
+  const [one, two] = scene.mesh(1, 2) as [End, End];
+  one.log.length = two.log.length = 0;
+  two.process.input(() => two.transport.setPeers([1, 3].map((id) => ({ id, urls: ['sim://1'] }))));
+  scene.pass(500);
+  expect(new Set([...one.log, ...two.log])).toEqual(new Set(['E_PEER_ID: another member answers at this address (got=1)']));
+});
+
 test('a fifo link delivers in order within a lane, whatever the delays', () => {
   const scene = new SimulationContext({ faults: { jitterMs: 20 } });
   const [one, two] = scene.mesh(1, 2) as [End, End];

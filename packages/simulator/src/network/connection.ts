@@ -70,7 +70,9 @@ export class Connection {
     if (!this.acceptor.isOpen) return this.fail('nobody answers');
     const admission = this.acceptor.handlers.admit(hello, undefined);
     if ('refuse' in admission) return this.refuse(accepting, admission.refuse);
-    if (!this.join(accepting, admission)) return this.end(accepting, 'another link to this peer is up');
+    // A real acceptor waits for the dialler's approval, so a dial that is meant for another member displaces no link.
+    const isMeant = this.dialler.expects(this.acceptor.self, this);
+    if (isMeant && !this.join(accepting, admission)) return this.end(accepting, 'another link to this peer is up');
     const { network } = this;
     const answer = this.acceptor.handlers.hello;
     // Frames that the acceptor sends from now on arrive after its hello.
