@@ -42,7 +42,8 @@ describe.each(Object.entries({ raft, 'multi-paxos': multiPaxos, zab }))('%s', (_
       for (const machine of machines) cluster.throttle(machine, machine === 0 ? 300 : 1000);
       await cluster.write(1, { bytesPerMs: 10_000, forMs: 700 });
       cluster.throttle(0, 1000);
-      await cluster.driver.advance(6000);
+      // A follower is fit to lead only once the backlog has ended.
+      await cluster.driver.advance(12_000);
       expect(cluster.peakBytes[0]).toBeGreaterThan(6_000_000);
       expect(cluster.log.join('\n')).not.toContain('because the disk');
       expect(cluster.elected).toEqual([]);

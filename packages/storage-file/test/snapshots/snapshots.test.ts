@@ -47,6 +47,14 @@ function ids(snapshots: SnapshotStore): string[] {
 }
 
 describe('snapshots in files', () => {
+  it('keeps a finished snapshot over a power failure', () => {
+    const disk = new SimDisk({ random: seeded(1) });
+    const { id } = keep(store(disk), 10, bytesOf(150_000));
+    disk.crash('power');
+    const read = now((done) => store(disk).read(id, 0, 150_000, done));
+    expect(read instanceof Uint8Array ? crc32(read, 0) : read).toBe(crc32(bytesOf(150_000), 0));
+  });
+
   it('returns a checksum only for a chunk of whole blocks', () => {
     const snapshots = store(new SimDisk({ random: seeded(1) }));
     const bytes = bytesOf(150_000);
