@@ -17,9 +17,11 @@ import { runTests } from './run-tests.mjs';
 export function createJudge(root, { limitMs, run = runTests }) {
   const sources = new Map();
   const clean = new Map();
+  // One worker needs over a minute for all tests of a large package, and machines differ twofold.
+  const limitOf = (tests) => (tests === undefined ? 3 * limitMs : limitMs);
   const passesWithout = async (folder, tests) => {
     const key = `${folder} ${tests}`;
-    if (!clean.has(key)) clean.set(key, run(folder, { tests, limitMs }));
+    if (!clean.has(key)) clean.set(key, run(folder, { tests, limitMs: limitOf(tests) }));
     return (await clean.get(key)).verdict === 'passed';
   };
   return async (mutant) => {
@@ -29,7 +31,7 @@ export function createJudge(root, { limitMs, run = runTests }) {
     // If the named test file has been renamed, the package's other tests still run.
     const likeliest = mutant.tests !== undefined && existsSync(join(folder, mutant.tests)) ? [mutant.tests] : [];
     for (const tests of [...likeliest, undefined]) {
-      const { verdict, about } = await run(folder, { tests, mutated, limitMs });
+      const { verdict, about } = await run(folder, { tests, mutated, limitMs: limitOf(tests) });
       if (verdict === 'passed') continue;
       if (!(await passesWithout(folder, tests)))
         return { fate: 'undecided', about: `${tests ?? 'a test'} also fails without the mutant` };

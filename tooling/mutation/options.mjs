@@ -19,7 +19,7 @@ Without --sample, the known bugs of the catalogue:
 Both:
   --only ID[,ID…]     only these mutants
   --jobs N            mutants at a time (default: the number of processors)
-  --limit SECONDS     for one run of tests (default 120). A sample selects tests for that long (default 45)
+  --limit SECONDS     for one test file (default 120). A sample selects tests for that long (default 45)
   --list              lists the mutants
   --json FILE         writes every result
   --help              prints this
