@@ -39,9 +39,10 @@ const leftOut = {
     ExistsBuilder#testExistsWithParentsWithAclApplyToParentsInBackground InterProcessMutex#testPersistentLock
     PersistentTtlNode#testTouchNodeNotCreated`,
   // In testReentrant2Threads, the holder and the waiter both wait 10 s. In testKilledSession, Curator closes the session at once if it
-  // handles the injected expiry before ZooKeeper's client has marked itself as closed.
+  // handles the injected expiry before ZooKeeper's client has marked itself as closed. In testMultiClients, a count that starts
+  // before its client has connected reports the initial value as a change.
   "depend on which of the client's threads runs first": `SharedCount#testDisconnectReconnectEventDoesNotFireValueWatcher
-    InterProcess(?:Multi)?Mutex#testReentrant2Threads TreeCache#testKilledSession`,
+    InterProcess(?:Multi)?Mutex#testReentrant2Threads TreeCache#testKilledSession SharedCount#testMultiClients`,
 };
 
 /** Matches the tests that wait for empty containers or expired znodes to be removed. Other tests rely on such znodes staying. */
