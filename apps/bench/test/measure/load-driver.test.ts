@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { LoadDriver } from '../../src/measure/load/load-driver.ts';
 import type { LoadPlan } from '../../src/measure/load/load-plan.ts';
 import type { Target } from '../../src/measure/load/target.ts';
+import { mergeLatencies } from '../../src/measure/merge-latencies.ts';
 import type { Workload } from '../../src/measure/workload/workload.ts';
 
 /** Creates a driver, by default with an open loop of 20 000 operations a second. */
@@ -48,6 +49,14 @@ it.each([
     expect((await driver.turn(0.001)).succeeded).toBeGreaterThan(0);
     expect(inFlight).toBe(0);
   }
+});
+
+it('leaves failed operations out of the latencies', async () => {
+  let sent = 0;
+  const send: Target['send'] = (_, done) => void setImmediate(done, ++sent % 2 === 0 ? 'succeeded' : 'failed');
+  const { succeeded, failed, latency } = await measure(1, send, () => sent > 0);
+  expect(failed).toBeGreaterThan(0);
+  expect(mergeLatencies([latency]).count).toBe(succeeded);
 });
 
 it('drops arrivals as failed once 256 MiB wait for a cluster that does not answer', async () => {

@@ -35,12 +35,13 @@ const settings: LoadSettings = {
   shards: 2,
 };
 
-/** The output of a generator that had `count` operations of `ms` each, and one failure, in each of three seconds. */
-function shard(number: number, { from = 100, count = 1, ms = 1, inFlight = 1, id = `id${number}` } = {}): string {
+/** The output of a generator that had `count` operations of `ms` each, and one failure, in each of three seconds. With `refused`, the operations have a type. */
+function shard(number: number, { from = 100, count = 1, ms = 1, inFlight = 1, id = `id${number}`, refused = -1 } = {}): string {
   const histogram = newHistogram();
   for (let i = 0; i < count; i++) recordMs(histogram, ms);
   const latency = encodeIntoCompressedBase64(histogram);
-  const intervals = [0, 1, 2].map((second) => ({ atSeconds: from + second, succeeded: count, failed: 1, latency }));
+  const calls = refused < 0 ? [] : [{ type: 'book', isRead: false, refused, latency }];
+  const intervals = [0, 1, 2].map((second) => ({ atSeconds: from + second, succeeded: count, failed: 1, latency, calls }));
   const generator = { id, shard: number, host: 'h', endpoints: [], busyShare: 0, reasons: [], notes: [], intervals };
   return JSON.stringify(resultOf({ ...settings, inFlight }, [generator]));
 }
@@ -59,6 +60,12 @@ test('merge adds up histograms, over the seconds that all generators measured', 
   // The mean of the two generators' percentiles would be 250 ms for each of them.
   expect([latency.p50Ms, latency.p90Ms, Math.round(latency.p99Ms)]).toEqual([1, 1, 500]);
   expect((await merge([text])).text).toMatch(/2 s in which all generators ran.*Not measured from outside/su);
+});
+
+test.each([0, 2])('merge adds up the types of calls, and explains %i refusals a second', async (refused) => {
+  const { text } = await merge([shard(0, { count: 6, refused }), shard(1, { count: 4, refused: 0 })]);
+  expect(text).toMatch(new RegExp(`Calls +book: 10(?:\\.0)?/s, .* ${10 * refused}\\s% refused`, 'u'));
+  expect(text.includes('A call is refused if')).toBe(refused > 0);
 });
 
 test.each([

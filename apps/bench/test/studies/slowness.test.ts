@@ -68,6 +68,14 @@ test('a slow leader does not score 100 %, but a slow follower does', () => {
   expect(cellOf({ medianMs: 6 })).toMatchObject({ text: '100\u00A0%', level: 0 });
 });
 
+test.each([
+  [0.8, 2],
+  [0.7, 3],
+])('a share of %d is painted at level %i', (availability, level) => {
+  const faults = studyOf({ availability, pauseMs: 900 } as SlownessFigures);
+  expect(faultMaps({ faults, measured: undefined, exact: undefined })[0]?.rows[0]?.cells[0]?.level).toBe(level);
+});
+
 test('a result without the figures of slowness is rendered without them', () => {
   for (const text of rendered({})) expect(text).not.toMatch(/median latency|time to heal|NaN/u);
 });

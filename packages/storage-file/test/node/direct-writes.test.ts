@@ -8,6 +8,7 @@ import type { Disk, Failure } from '@quorate/interface';
 import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
 import { createFileSnapshots } from '../../src/snapshots/file-snapshots.ts';
 import { fileStorage, nodeDisk } from '../../src/index.ts';
+import { CpuWait } from '../../src/node/cpu-wait.ts';
 import { localThreads } from '../fixtures/local-threads.ts';
 import { nodeHost as host } from '../fixtures/node-host.ts';
 
@@ -99,6 +100,21 @@ describe.runIf(isOffered)('writes that bypass the cache', () => {
     }
     disk.close(file);
     expect(seen.direct).toBeGreaterThan(50);
+  });
+
+  it('are not excused by a wait for a CPU that came before them', async () => {
+    let [nowMs, waitedMs] = [0, 0];
+    vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    vi.spyOn(CpuWait.prototype, 'mark').mockImplementation(() => void (waitedMs = 0));
+    vi.spyOn(CpuWait.prototype, 'sinceMarkMs').mockImplementation(() => waitedMs);
+    const disk = nodeDisk({ syncLimits: { stallMs: 50 } });
+    const { file, write } = await openFile(disk);
+    waitedMs = 100;
+    const seen = watchWrites(() => void (nowMs += 60));
+    await write(0, page);
+    await ask((done) => disk.sync(file, done));
+    expect([seen.direct, disk.syncMode]).toEqual([1, 'pool']);
+    disk.close(file);
   });
 
   it('report only their own bytes of a short write', async () => {
