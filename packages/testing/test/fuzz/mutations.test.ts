@@ -55,7 +55,7 @@ test('a misspelled type is named, also if other commands are applied', async () 
 });
 
 test.each([
-  ['returns', (_: { sum: number }) => Number.NaN],
+  ['returns', (state: { sum: number }) => state.sum / 0],
   ['stores', (state: { sum: number }) => void (state.sum = Number.NaN)],
 ])('a mutation that %s a value that is not JSON fails its check', async (_, add) => {
   const state = defineState({ name: 'sum', initial: { sum: 0 }, mutations: { add } });
