@@ -6,12 +6,10 @@ import type { FaultCell, FaultRow, FaultStudy, RealFigures } from '../../../repo
 import type { Trials } from '../../virtual/trials.ts';
 import { faultUnits, recoveryUnits, stepsOf, unitOf } from '../fault-cases.ts';
 import type { FaultExperiments } from '../run-faults.ts';
+import { batchesOf } from './batches.ts';
 import { RealCluster } from './real-cluster.ts';
 import { realActions, runReal } from './real-run.ts';
 import type { RealPlan } from './real-run.ts';
-
-/** The clusters that run at a time. They mostly wait, and they start together, so that no start disturbs a measurement. */
-const batchSize = 3;
 
 type Choices = Pick<FaultExperiments, 'systems' | 'faults'> & { readonly transports: readonly string[] };
 type Plan = RealPlan & { readonly cell: FaultCell; readonly text: string };
@@ -21,9 +19,10 @@ export async function withRealRuns(trials: Trials, study: FaultStudy, choices: C
   const { progress } = trials.run;
   const plans = study.faults.flatMap((row) => plansOf(row, trials, { ...choices, study }));
   const found: (RealFigures | undefined)[] = [];
-  progress.expect(Math.ceil(plans.length / batchSize), ((faultUnits + recoveryUnits + 7) * unitOf(study.settings)) / 1000);
-  while (found.length < plans.length && !trials.run.children.interrupted) {
-    const batch = plans.slice(found.length, found.length + batchSize);
+  const batches = batchesOf(plans);
+  progress.expect(batches.length, ((faultUnits + recoveryUnits + 7) * unitOf(study.settings)) / 1000);
+  for (const batch of batches) {
+    if (trials.run.children.interrupted) break;
     progress.begin(`real processes: ${batch[0]?.text}`);
     found.push(...(await Promise.all(batch.map((plan) => attempt(trials, plan)))));
     progress.done();
