@@ -13,7 +13,14 @@ const suffixes: Readonly<Record<string, string>> = {
   interop: 'interop.ts',
 };
 
-const setupFiles = ['native-sources.ts', 'package-folder.ts', 'last-stat.ts', 'property-seed.ts', 'wait-timeout.ts'];
+const setupFiles = [
+  'native-sources.ts',
+  'package-folder.ts',
+  'last-stat.ts',
+  'first-removal.ts',
+  'property-seed.ts',
+  'wait-timeout.ts',
+];
 
 /** How long a test waits for a condition by default. A busy machine exceeds Vitest's own default of one second. */
 export const waitTimeoutMs = 120_000;
