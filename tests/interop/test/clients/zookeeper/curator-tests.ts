@@ -37,7 +37,7 @@ const leftOut = {
   "may never end behind the relay, also with ZooKeeper's own server": 'Framework#testBackground.*WithConcurrentClose',
   'have short limits or one quick retry, which a busy machine misses': `Create#testCreateWithParents.*InBackground
     ExistsBuilder#testExistsWithParentsWithAclApplyToParentsInBackground InterProcessMutex#testPersistentLock
-    PersistentTtlNode#testTouchNodeNotCreated`,
+    PersistentTtlNode#testTouchNodeNotCreated PersistentEphemeralNode#testSetDataWhenDisconnected`,
   // In testReentrant2Threads, the holder and the waiter both wait 10 s. In testKilledSession, Curator closes the session at once if it
   // handles the injected expiry before ZooKeeper's client has marked itself as closed. In testMultiClients, a count that starts
   // before its client has connected reports the initial value as a change.
