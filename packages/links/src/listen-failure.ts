@@ -2,7 +2,10 @@ import type { TransportFailure } from '@quorate/interface';
 import { formatTcpUrl, type TcpAddress } from './tcp-address.ts';
 
 const listenTexts: Readonly<Record<string, readonly [code: string, text: string]>> = {
-  EADDRINUSE: ['E_ADDRESS_IN_USE', 'another process listens there. Stop it, or choose another address'],
+  EADDRINUSE: [
+    'E_ADDRESS_IN_USE',
+    'another process listens there, or this one does already. Stop that listener, or choose another address',
+  ],
   EACCES: ['E_ADDRESS_DENIED', 'this user may not listen there. Choose a port above 1023'],
   EADDRNOTAVAIL: ['E_ADDRESS_UNAVAILABLE', 'this machine has no such address. Use the address of one of its network interfaces'],
   EAFNOSUPPORT: [

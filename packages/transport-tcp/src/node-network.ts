@@ -55,7 +55,8 @@ export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>, crc32: Crc3
 
 function listen(server: Server, address: TcpAddress, done: (result: Listener | TransportFailure) => void): void {
   server.once('error', (error: NodeJS.ErrnoException) => done(listenFailure(address, error)));
-  server.listen({ host: address.host, port: address.port }, () => {
+  // Without `exclusive`, the workers of `node:cluster` would share the port, and several members would answer at one address.
+  server.listen({ host: address.host, port: address.port, exclusive: true }, () => {
     server.removeAllListeners('error');
     // A later accept may fail when file descriptors run out. The port stays open, and the next accept may succeed.
     server.on('error', () => {});

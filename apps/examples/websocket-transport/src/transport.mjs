@@ -77,7 +77,8 @@ function bindingOf({ maxFrameBytes, connectTimeoutMs }, tls) {
         if (server.listening) acceptor.trouble(`E_LISTEN: ${error.message}`, formatTcpUrl(address));
         else done(listenFailure(address, error));
       });
-      server.listen(address.port, address.host, () => {
+      // Without `exclusive`, the workers of `node:cluster` would share the port.
+      server.listen({ host: address.host, port: address.port, exclusive: true }, () => {
         const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
         done({ address: { ...address, port }, close: (closed) => server.close(() => closed()).closeAllConnections() });
       });

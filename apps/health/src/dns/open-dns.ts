@@ -43,7 +43,7 @@ export async function openDns({ member, context, datacenter, dnsSetsTc }: Runnin
     for (const server of servers) {
       const { address, family, port } = server.address() as AddressInfo;
       const socket = createSocket({ type: family === 'IPv6' ? 'udp6' : 'udp4', sendBufferSize });
-      sockets.push(serveDatagrams(socket, answerer).bind(port, address));
+      sockets.push(serveDatagrams(socket, answerer).bind({ port, address, exclusive: true }));
     }
     await Promise.all(sockets.map((socket) => once(socket, 'listening')));
   } catch (error) {

@@ -29,6 +29,6 @@ function tryToListen(url: string): Promise<Failure | undefined> {
       const [name, advice] = listenProblem(error);
       resolve(failure(name, `cannot listen at ${url} (${error.message}), so no new cluster was forced. ${advice}.`, 78));
     });
-    server.listen(address.port, address.host, () => server.close(() => resolve(undefined)));
+    server.listen({ host: address.host, port: address.port, exclusive: true }, () => server.close(() => resolve(undefined)));
   });
 }

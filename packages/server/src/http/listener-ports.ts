@@ -106,7 +106,8 @@ function openAll<S extends Server>(urls: readonly string[], options: ListenerPor
         cause = error;
         done(listenFailure(address, error));
       });
-      server.listen(address.port, address.host, () => {
+      // Workers of `node:cluster` that shared the port would answer from the states of different members.
+      server.listen({ host: address.host, port: address.port, exclusive: true }, () => {
         server.removeAllListeners('error');
         // Accepting a connection can fail later if the process runs out of file descriptors. The port stays open then.
         server.on('error', () => undefined);
