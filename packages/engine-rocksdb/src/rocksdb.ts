@@ -13,7 +13,10 @@ import { RocksDatabase } from './rocks-database.ts';
 
 /** The options of {@link rocksdb}. */
 export interface RocksdbOptions {
-  /** The directory for the database, which no other node may use. Default: `engine` in the node's data directory. */
+  /**
+   * The directory for the database, which no other node may use. A relative path is resolved at once. Default: `engine` in the node's data
+   * directory.
+   */
   readonly directory?: string | undefined;
   /** The size of the block cache. All nodes of a process share one, and the last to open sets its size. Default 32 MiB, at least 1 MiB. */
   readonly cacheBytes?: number;
@@ -44,7 +47,7 @@ export function rocksdb(options: RocksdbOptions = {}): RecordEngine {
   const binding = loadBinding();
   return {
     name: 'rocksdb',
-    directory,
+    directory: directory === undefined ? undefined : resolve(directory),
     open(request) {
       binding.RocksDatabase.config({ blockCacheSize: cacheBytes });
       return open(binding, request);

@@ -89,6 +89,11 @@ export interface Disk {
   remove(path: string, done: (failure?: Failure) => void): void;
   /** Returns the free space of the directory's file system, if it is known. Without it, only a failed write shows a full disk. */
   freeBytes?(path: string): number | undefined;
+  /**
+   * Resolves a path against the working directory. Only a disk on the machine's own file system has this method. A storage calls it
+   * once, so that `process.chdir` does not move its files, and writes a `.gitignore` into a data directory that it creates there.
+   */
+  absolutePath?(path: string): string;
   /** Lists the names in a directory, without their paths and in any order. */
   list(path: string, done: (names: readonly string[] | Failure) => void): void;
   /**

@@ -31,6 +31,7 @@ import { inOrder } from './io/loop.ts';
 import { decodeGenesis, encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions, GivenOptions } from './options.ts';
+import { makeDataDirectory } from './identity/make-directory.ts';
 import { readRepair, writeRepair } from './repair/repair-file.ts';
 import { missingRoom, setAside } from './repair/set-aside.ts';
 import { DiskReserve } from './reserve/disk-reserve.ts';
@@ -138,7 +139,7 @@ export class FileStorage implements Storage {
     this.#rewrite(done, (finish) => {
       if (this.#locked) return write(finish);
       const writeAndUnlock = (next: Done): void => write((failed) => disk.unlock(lock, (stuck) => next(failed ?? stuck)));
-      inOrder([(next) => disk.makeDirectory(directory, next), (next) => disk.lock(lock, next), writeAndUnlock], finish);
+      inOrder([(next) => makeDataDirectory(disk, directory, next), (next) => disk.lock(lock, next), writeAndUnlock], finish);
     });
   }
 

@@ -4,7 +4,10 @@ import { platformDefaults } from './node/platform-defaults.ts';
 
 /** The options of {@link fileStorage} and {@link fileSharedStorage}. */
 export interface FileStorageOptions {
-  /** The data directory; created if it is missing. No other program may write into it. */
+  /**
+   * The data directory; created if it is missing. No other program may write into it. With `nodeDisk()`, a relative path is resolved
+   * when the storage is created.
+   */
   readonly directory: string;
   /** Default, except in a browser: `nodeDisk()`. */
   readonly disk: Disk;
@@ -47,10 +50,11 @@ export const defaultFileStorageOptions: { readonly group: number; readonly segme
 
 /** Fills in the defaults, and throws a `RangeError` (`E_USAGE`) that names every problem. */
 export function resolveFileStorageOptions(options: GivenOptions, of = 'fileStorage'): Required<FileStorageOptions> {
-  return resolveOptions<Required<FileStorageOptions>>(
+  const resolved = resolveOptions<Required<FileStorageOptions>>(
     { ...table, of, defaults: { ...table.defaults, ...platformDefaults(options) } },
     options as FileStorageOptions,
   );
+  return { ...resolved, directory: resolved.disk.absolutePath?.(resolved.directory) ?? resolved.directory };
 }
 
 const smallest = 4_096;

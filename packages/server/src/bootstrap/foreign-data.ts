@@ -41,7 +41,8 @@ const systemEntries =
 export function isHarmless(directory: string, name: string): boolean {
   if (systemEntries.test(name)) return true;
   return (
-    /^(?:lost\+found|\.gitkeep|myid|initialize|zoo\.cfg.*)$/u.test(name) || (name === 'version-2' && !hasFiles(directory, name))
+    /^(?:lost\+found|\.gitkeep|\.gitignore|myid|initialize|zoo\.cfg.*)$/u.test(name) ||
+    (name === 'version-2' && !hasFiles(directory, name))
   );
 }
 

@@ -2,7 +2,9 @@ import { isWildcard, parseMemberUrl, resolveMemberOptions } from '@quorate/membe
 import type { Definition, MemberDefaults } from '@quorate/member/assembly';
 import type * as portable from '@quorate/member';
 import type { CoreKind, Host, OptionRule, OptionRules, Stamp, Storage, Transport } from '@quorate/interface';
+import { absolutePath } from '@quorate/storage-file/internal';
 import type { TlsOptions } from '@quorate/transport-tcp';
+import { defaultDirectory } from '../bootstrap/data-directory.ts';
 import type { CurveOptions } from '../flags/member-flags.ts';
 import { partRules } from '../parts/check-parts.ts';
 import type { Parts } from '../parts/parts.ts';
@@ -25,7 +27,7 @@ export interface MemberOptions<M> extends Omit<portable.MemberOptions<M>, 'core'
    * The consensus protocol. It must be the same on all members. After `changeProtocol`, the data decides. Default `raft()`.
    */
   readonly core?: CoreKind<M>;
-  /** The directory for all durable data. Default `./NAME.quorate`. */
+  /** The directory for all durable data. A relative path is resolved once, at the call. Default `./NAME.quorate`. */
   readonly directory?: string;
   /** The transport between members. Default: TCP on this member's URL in `members`. Another transport may define its own URL schemes. */
   readonly transport?: Transport;
@@ -87,7 +89,19 @@ export interface StateDefinition<
 /** The options of a member of either kind, with their defaults filled in. */
 export type ResolvedOptions = WithParts<Omit<MemberOptions<never>, keyof MemberDefaults | 'stateMachine'>> &
   MemberDefaults &
-  Definition;
+  Definition &
+  DataDirectory;
+
+interface DataDirectory {
+  readonly directory: string;
+  readonly isDefaultDirectory: boolean;
+}
+
+/** Resolves the data directory against `base`, by default the working directory, so that a later `process.chdir` does not move it. */
+export function dataDirectoryOf(options: Pick<MemberOptions<never>, 'name' | 'directory'>, base?: string): DataDirectory {
+  const { name, directory } = options;
+  return { directory: absolutePath(directory ?? defaultDirectory(name), base), isDefaultDirectory: directory === undefined };
+}
 
 function filesRule(...names: readonly (keyof TlsOptions | keyof CurveOptions)[]): OptionRule {
   return {
@@ -131,7 +145,8 @@ const defaults = { ...platformRules.defaults, clientUrl: undefined, clientTls: u
 
 /** Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. */
 export function resolveServerOptions(given: object): ResolvedOptions {
-  const options: ResolvedOptions = resolveMemberOptions(given, { rules, defaults });
+  const resolved = resolveMemberOptions(given, { rules, defaults });
+  const options: ResolvedOptions = { ...resolved, ...dataDirectoryOf(resolved) };
   // An invalid `clientUrl` is reported when its listener is created.
   const url = parseMemberUrl(options.clientUrl ?? '', ['tcp']);
   if (options.advertiseClientUrl !== undefined || 'bad' in url || isWildcard(url)) return options;

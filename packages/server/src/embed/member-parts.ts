@@ -53,7 +53,7 @@ export async function peerPartsOf(options: PartOptions, host: Host): Promise<{ p
 
 /** Returns the facts about the member that the functions among its parts receive. */
 export function partsMemberOf(options: PartOptions): PartsMember {
-  const { name, listenUrl, directory = `./${name}.quorate`, onEvent } = options;
+  const { name, listenUrl, directory, onEvent } = options;
   const { own, urlRules } = clusterOf(options);
   // In memory, nothing forwards the URL that the others dial to another one.
   const [url = ''] =

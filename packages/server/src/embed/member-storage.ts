@@ -1,6 +1,7 @@
 import { failure } from '@quorate/interface';
 import type { Host, Storage } from '@quorate/interface';
 import { reportIgnoredOptions } from '@quorate/member/internal';
+import { buildFolderWarning, ignoreIfCreated } from '../bootstrap/data-directory.ts';
 import type { loadStorage } from '../bootstrap/load-parts.ts';
 import { markDirectory, markOf } from '../parts/own-parts.ts';
 import { servicePartsOf } from '../parts/service-parts.ts';
@@ -20,6 +21,9 @@ export async function storageOf(options: PartOptions, host: Host, load: typeof l
     partOrThrow<never>(failure(code, `${directory} ${text}, or use another directory.`, 78));
   if (durable === false && given !== 'memory') report('the storage is not durable: a crash can lose acknowledged writes');
   if (typeof given === 'object') return given;
+  const isDefault = options.isDefaultDirectory && given !== 'memory';
+  const warning = isDefault ? buildFolderWarning(directory, 'the option "directory"') : undefined;
+  if (warning !== undefined) report(warning);
   const module = given === 'file' ? markOf(directory) : undefined;
   if (module !== undefined)
     refuse(
@@ -37,9 +41,10 @@ export async function storageOf(options: PartOptions, host: Host, load: typeof l
   return storage;
 }
 
-/** Marks the directory once the storage from a function holds a member, so that a start without that function fails. */
+/** Marks the directory once the storage from a function holds a member, so that a start without that function fails. Also hides a new one from git. */
 export function markStorage(options: PartOptions): void {
-  if (typeof options.storage === 'function') markDirectory(partsMemberOf(options).directory, '');
+  ignoreIfCreated(options.directory);
+  if (typeof options.storage === 'function') markDirectory(options.directory, '');
 }
 
 /** Calls {@link markStorage} for a member or node that has started, and closes it if that fails. */

@@ -16,6 +16,7 @@ import { resolveServerOptions } from './member-options.ts';
 import type { MemberOptions, StateMemberOptions, WithParts } from './member-options.ts';
 import { clientTransportOf, peerPartsOf } from './member-parts.ts';
 import { markOrClose, storageOf } from './member-storage.ts';
+import { explainSecondOpen } from './second-open.ts';
 import { noteApplied } from '../service/garbage-collection.ts';
 
 /** A running member with a state machine: the one of `@quorate/member`, with `backup`. */
@@ -92,7 +93,7 @@ export async function openMember(given: object): Promise<object> {
     all,
     () => startMember(all, { ...platform, protocols, memory }),
     (started) => started.replica,
-  );
+  ).catch((error: unknown) => explainSecondOpen(error, 'openMember'));
   await markOrClose(options, member);
   watchTransports(replica, all);
   const timeoutMs = scaledWaitMs(defaultReplicaLimits.requestTimeoutMs, all.core.electionTimeoutMs);

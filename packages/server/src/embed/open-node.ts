@@ -6,16 +6,18 @@ import type { SharedStorage } from '@quorate/interface';
 import { usage } from '@quorate/member/assembly';
 import { holdingParts } from '@quorate/member/internal';
 import type { RecordKinds, ShardNode, SpaceOptions } from '@quorate/shards';
+import { workingDirectory } from '@quorate/storage-file/internal';
 import type { BackupInfo } from '../backup/backup-format.ts';
 import type { VerifiedBackup } from '../backup/embedded-backups.ts';
 import type { SpaceBackupOptions, SpaceRestoreOptions } from '../backup/node-backups.ts';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import { watchTransports } from '../observability/certificate-watch.ts';
 import { withProcessMetrics } from '../observability/process-metrics.ts';
-import { platformRules } from './member-options.ts';
+import { dataDirectoryOf, platformRules } from './member-options.ts';
 import type { MemberOptions, WithParts } from './member-options.ts';
 import { peerPartsOf } from './member-parts.ts';
 import { markOrClose, storageOf } from './member-storage.ts';
+import { explainSecondOpen } from './second-open.ts';
 
 type AsForMembers = 'core' | 'directory' | 'transport' | 'listenUrl' | 'peerTls' | 'peerCurve' | 'host' | 'forceCollections';
 
@@ -93,6 +95,8 @@ export interface GroupNode<
 export async function openNode<Kinds extends portable.Machines, M = never, Records extends RecordKinds = RecordKinds>(
   given: WithParts<NodeOptions<Kinds, M, Records>>,
 ): Promise<GroupNode<Kinds, Records>> {
+  // The program may call `process.chdir` while the modules load.
+  const base = workingDirectory();
   // Loaded on demand, so that a program with plain members starts no slower for it.
   const { resolveShardNodeOptions, startShardNode } = await import('@quorate/shards/assembly');
   const { backupGroup, restoreGroup } = await import('../backup/group-backups.ts');
@@ -100,7 +104,7 @@ export async function openNode<Kinds extends portable.Machines, M = never, Recor
   const resolved = resolveShardNodeOptions(given, platformRules);
   const { host = nodeHost(), machine = hostname() } = resolved as Partial<NodeOptions<portable.Machines>>;
   // A node's limits do not change the size of frames.
-  const { limits: _, ...partOptions } = resolved;
+  const { limits: _, ...partOptions } = { ...resolved, ...dataDirectoryOf(resolved, base) };
   const { parts, platform } = await peerPartsOf(partOptions, host);
   const storage = await storageOf(partOptions, host, loadSharedStorage);
   if (!('createReplica' in storage && 'storageOf' in storage))
@@ -112,7 +116,7 @@ export async function openNode<Kinds extends portable.Machines, M = never, Recor
     all,
     () => startShardNode(all, platform),
     (started) => started.context.directoryReplica,
-  );
+  ).catch((error: unknown) => explainSecondOpen(error, 'openNode'));
   await markOrClose(partOptions, node);
   watchTransports(context.directoryReplica, all);
   const backups: Pick<GroupNode, 'backupGroup' | 'restoreGroup' | 'backupSpaces' | 'restoreSpaces'> = {

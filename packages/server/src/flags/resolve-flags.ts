@@ -6,6 +6,7 @@ import { checkSelf, readInitialCluster } from './initial-cluster.ts';
 import type { LogLevel } from '../observability/logger.ts';
 import type { ClusterMember, MemberFlags } from './member-flags.ts';
 import type { MemberUrl } from '@quorate/member/assembly';
+import { defaultDirectory } from '../bootstrap/data-directory.ts';
 import type { GivenFlags } from '../cli/parse-flags.ts';
 import { configProblem, usageProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
@@ -51,7 +52,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
   const initialCluster = readCluster(name, { parts: urls('initial-cluster'), listenerUrls }, problems);
   const flags: MemberFlags = {
     name,
-    dataDir: get('data-dir') === '' ? `./${name}.quorate` : get('data-dir'),
+    dataDir: get('data-dir') === '' ? defaultDirectory(name) : get('data-dir'),
     protocol: get('protocol'),
     ...(table.includes(protocolOptionsFlag) && readProtocolOptions(list('protocol-options'), schema.parts, problems)),
     transport: get('transport'),

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
+import { ignoreIfCreated } from '../bootstrap/data-directory.ts';
 import { loadProtocol } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import { ownerOf } from '../bootstrap/owner-of.ts';
@@ -38,8 +39,9 @@ export async function protocolOf(parts: OwnParts, flags: MemberFlags): Promise<P
 /** Names the module in a data directory whose storage it provides. */
 const markerName = 'parts.txt';
 
-/** Marks a data directory as that of the storage of `--parts`, once the storage holds a member. */
+/** Marks a data directory as that of the storage of `--parts`, once the storage holds a member, and hides a new one from git. */
 export function markOwnStorage(parts: OwnParts, directory: string): void {
+  ignoreIfCreated(directory);
   if (parts.file !== undefined && parts.storage !== undefined) markDirectory(directory, resolve(parts.file));
 }
 

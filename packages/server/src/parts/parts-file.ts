@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { failure } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
 import { protocolsOf } from '@quorate/member/internal';
+import { absolutePath } from '@quorate/storage-file/internal';
 import { loadProtocol } from '../bootstrap/load-parts.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { must } from '../service/start-failures.ts';
@@ -46,7 +47,7 @@ export function ownPartsOf(parts: Parts, file: string, flags: MemberFlags): OwnP
     listenPeerUrls: [url = ''],
   } = flags;
   const members = flags.initialCluster.map((member) => member.name);
-  const member = { name, members, timers: { heartbeatMs, electionTimeoutMs }, url, directory };
+  const member = { name, members, timers: { heartbeatMs, electionTimeoutMs }, url, directory: absolutePath(directory) };
   const { protocol, transport, storage } = servicePartsOf(parts, member);
   const refuse = (error: unknown, hint = ''): never => {
     const what = error instanceof PartError ? error.message : 'a part cannot be created';

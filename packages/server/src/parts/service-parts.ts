@@ -1,8 +1,8 @@
 import { once } from 'node:events';
-import { mkdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import type { Storage, Transport } from '@quorate/interface';
+import { makeForParts } from '../bootstrap/data-directory.ts';
 import type { ServiceParts } from '../service/service-definition.ts';
 import { createPart, createProtocol, PartError } from './create-parts.ts';
 import type { Parts, ProtocolContext } from './parts.ts';
@@ -62,7 +62,7 @@ function dialling(transport: Transport, scheme: string): Transport {
 
 function made(directory: string): string {
   try {
-    mkdirSync(directory, { recursive: true, mode: 0o700 });
+    makeForParts(directory);
   } catch (cause) {
     throw new PartError(`creating the directory ${directory} failed`, { cause });
   }
@@ -70,7 +70,7 @@ function made(directory: string): string {
 }
 
 async function unusedUrl(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1');
+  const server = createServer().listen({ host: '127.0.0.1', port: 0, exclusive: true });
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   await once(server.close(), 'close');

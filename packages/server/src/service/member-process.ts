@@ -49,6 +49,8 @@ export interface MemberOutput {
   readonly logger: Logger;
   readonly stdout: (text: string) => void;
   readonly stderr: (text: string) => void;
+  /** The data directory as the operator wrote it. The flags have its absolute path. */
+  readonly dataDir: string;
 }
 
 /** The transports of a member, and the limits with which they were configured. */
@@ -208,7 +210,11 @@ class MemberProcess {
     if (this.#isDamaged) return;
     if (this.#stopping) void this.#stopGracefully();
     else {
-      const flags = { ...context.flags, protocol: replica.status().protocol ?? context.flags.protocol };
+      const flags = {
+        ...context.flags,
+        protocol: replica.status().protocol ?? context.flags.protocol,
+        dataDir: this.#output.dataDir,
+      };
       this.#output.stdout(readyLine({ ...context, flags }, definition, this.#listeners, this.#parts.scheme));
       waitForHealth(service, this.#flags.electionTimeoutMs, () => {
         if (!this.#stopping) notifySystemd('READY=1', this.#output.logger);
@@ -320,10 +326,9 @@ class MemberProcess {
    */
   #logStarted(replica: Replica): void {
     const { name: service, version } = this.#definition;
-    const { dataDir, storage } = this.#flags;
     const { applied, snapshot, core } = replica.status();
     const program = { service, version, node: process.versions.node, pid: process.pid };
-    const data = storage === 'file' ? dataDir : 'in memory';
+    const data = this.#flags.storage === 'file' ? this.#output.dataDir : 'in memory';
     this.#output.logger.info('started', {
       ...program,
       data,

@@ -6,6 +6,7 @@ import type { FlagDefinition } from '../cli/flag-table.ts';
 import { openLog } from '../observability/log-outputs.ts';
 import { createLogger } from '../observability/logger.ts';
 import type { LoggerOptions } from '../observability/logger.ts';
+import { withAbsoluteDirectory } from '../bootstrap/data-directory.ts';
 import { resolveStart } from '../flags/resolve-start.ts';
 import { memberFlagTable } from '../flags/member-flag-table.ts';
 import { ignoredFlags } from '../flags/ignored-flags.ts';
@@ -110,8 +111,10 @@ async function run(
   const ignored = ignoredFlags(given, { flags: resolved.flags, parts, defaults: definition.defaults, isNode });
   for (const note of [...(given.notes ?? []), ...ignored]) log.logger.info(note);
   for (const warning of resolved.warnings) log.logger.warn(warning);
+  const { dataDir } = resolved.flags;
+  const flags = withAbsoluteDirectory(resolved.flags, (text) => log.logger.warn(text));
   try {
-    return await runMember(definition, resolved.flags, log, checkedParts(parts, resolved.flags, log.logger));
+    return await runMember(definition, flags, { ...log, dataDir }, checkedParts(parts, flags, log.logger));
   } finally {
     log.close();
   }

@@ -2,6 +2,7 @@ import { decodeConfig, decodeText, encodeConfig, encodeText, failure, isFailure 
 import type { Config, Crc32, Disk, Failure, StorageMark, StoredMember } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
 import { decodeOwner } from './identity-file.ts';
+import { makeDataDirectory } from './make-directory.ts';
 import { inOrder } from '../io/loop.ts';
 import { readFile, replaceFile, writeNew } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
@@ -81,7 +82,7 @@ export function writeMark({ disk, directory }: Location, mark: StorageMark, isSe
 }
 
 function makeDirectory(disk: Disk, directory: string, done: Done): void {
-  disk.makeDirectory(directory, (failed) => {
+  makeDataDirectory(disk, directory, (failed) => {
     if (failed === undefined) return done();
     const [cause] = failed.text.split('. ');
     done(

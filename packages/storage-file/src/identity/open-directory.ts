@@ -6,6 +6,7 @@ import type { Done } from '../io/whole-file.ts';
 import { checkUnused } from '../recovery/inventory.ts';
 import { checkIdentity, newIdentity, newLayout, storedLayout } from './identity-file.ts';
 import type { Layout } from './identity-file.ts';
+import { makeDataDirectory } from './make-directory.ts';
 
 interface Location {
   readonly disk: Disk;
@@ -14,7 +15,7 @@ interface Location {
 
 /** Creates a data directory unless it exists, and takes its lock. */
 export function lockDirectory({ disk, directory }: Location, done: Done): void {
-  disk.makeDirectory(directory, (failed) => {
+  makeDataDirectory(disk, directory, (failed) => {
     if (failed === undefined) return disk.lock(`${directory}/lock`, done);
     const text = `the data directory ${directory} is a file, not a directory. Choose another path, or move the file away.`;
     done(failed.code === 'E_DISK_TYPE' ? failure('E_DATA_DIR', text, 78) : failed);

@@ -4,6 +4,7 @@ import zlib from 'node:zlib';
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { mayBeHeld } from '@quorate/interface/internal';
+import { absolutePath } from './absolute-path.ts';
 import { removeTemporary, retryWhileHeld } from './held-files.ts';
 import { hasSocket, ownerIsAlive, isDraft, openLivenessSocket, removeSocketDir } from './liveness-socket.ts';
 import type { LivenessSocket } from './liveness-socket.ts';
@@ -22,7 +23,8 @@ const leftoverMinAgeMs = 10_000;
  * Locks the directory of `file` for this process, or returns `E_DATA_LOCKED` with the process that holds it. The lock file names
  * the holder and its liveness socket. Other files whose names begin with the lock file's name are part of the lock too.
  */
-export async function lockDirectory(file: string, options: LeaseOptions): Promise<DirectoryLock | Failure> {
+export async function lockDirectory(given: string, options: LeaseOptions): Promise<DirectoryLock | Failure> {
+  const file = absolutePath(given);
   const directory = path.dirname(file);
   const socketDir = nameBeside(file);
   const socket = await openLivenessSocket(socketDir);
@@ -153,11 +155,13 @@ export class DirectoryLock {
 }
 
 function lockedBy(file: string, holder: LockHolder): Failure {
+  if (holder.pid === process.pid && holder.boot === thisProcess().boot && isRunning(holder))
+    return locked(file, 'this process', 'Close the member that has it open');
   return locked(file, `process ${holder.pid}${isRunning(holder) ? '' : ' of another container or machine'}`);
 }
 
 /** Returns the failure for a directory that is locked. `holder` describes the process that holds the lock. */
-export function locked(file: string, holder: string): Failure {
+export function locked(file: string, holder: string, advice = 'Stop that process'): Failure {
   const what = `the data directory ${path.dirname(file)} is in use by ${holder}`;
-  return failure('E_DATA_LOCKED', `${what}. Stop that process, or give this member a directory of its own.`, 78);
+  return failure('E_DATA_LOCKED', `${what}. ${advice}, or give this member a directory of its own.`, 78);
 }

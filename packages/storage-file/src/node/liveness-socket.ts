@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
+import { ignoreFile } from '../identity/make-directory.ts';
 import { retryWhileHeld } from './held-files.ts';
 
 // A socket's path may have 107 bytes on Linux and 103 on macOS. Node silently truncates longer paths.
@@ -31,6 +32,7 @@ export async function openLivenessSocket(socketDir: string): Promise<LivenessSoc
     for (const directory of [draft, socketDir]) removeSocketDir(directory);
   };
   fs.mkdirSync(draft, { mode: 0o700 });
+  if (!hasPipes()) hideFromTools(draft);
   let isOpen = false;
   try {
     const listens = canAddress(draft) && (await withAddress(draft, (address) => listen(server, address)));
@@ -41,6 +43,15 @@ export async function openLivenessSocket(socketDir: string): Promise<LivenessSoc
   }
   if (!isOpen) close();
   return isOpen ? { needsLink: needsLink(socketDir), close } : undefined;
+}
+
+/** Tools that read every file of a project fail on a socket. The data directory has no `.gitignore` if the user has created it. */
+function hideFromTools(socketDir: string): void {
+  try {
+    fs.writeFileSync(path.join(socketDir, ignoreFile.name), ignoreFile.text, { mode: 0o600 });
+  } catch {
+    // On a full disk, the socket matters more.
+  }
 }
 
 /** Removes a directory that may hold a socket. */

@@ -4,6 +4,7 @@ import zlib from 'node:zlib';
 import { invariant, isFailure } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
 import { HeldFileRetries, mayBeHeld } from '@quorate/interface/internal';
+import { absolutePath } from './absolute-path.ts';
 import { CpuWait } from './cpu-wait.ts';
 import { DescriptorReserve } from './descriptor-reserve.ts';
 import { DirectFile, readDirect } from './direct-file.ts';
@@ -293,6 +294,10 @@ class NodeDisk implements Disk {
     } catch {
       return undefined; // The next write reports what is wrong with the directory.
     }
+  }
+
+  absolutePath(name: string): string {
+    return absolutePath(name);
   }
 
   list(name: string, done: (names: readonly string[] | Failure) => void): void {

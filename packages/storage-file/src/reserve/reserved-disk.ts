@@ -62,6 +62,7 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
     list: (path, done) => disk.list(path, done),
     unlock: (path, done) => disk.unlock(path, done),
     ...(disk.freeBytes && { freeBytes: disk.freeBytes.bind(disk) }),
+    ...(disk.absolutePath && { absolutePath: disk.absolutePath.bind(disk) }),
     ...(disk.prioritize && { prioritize: disk.prioritize.bind(disk) }),
     ...(disk.isQueued && { isQueued: disk.isQueued.bind(disk) }),
     ...(disk.bypassCache && { bypassCache: disk.bypassCache.bind(disk) }),

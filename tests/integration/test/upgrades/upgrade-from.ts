@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs';
+import { cpSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { LaunchedMember, LaunchOptions } from '@quorate/processes';
@@ -92,6 +92,10 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
       moveToRocksdb('raft', inRelease(table.launch.program)),
     );
 
+    test.runIf(isInTier(newestRelease))('it opens a directory with .gitignore files, and removes a dead lock', () =>
+      openNewDirectory(inRelease(kv.launch.program)),
+    );
+
     test.runIf(isInTier(newestRelease))('the tables that it has stored are salvaged', async () => {
       const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
       await first.serve({ program: inRelease(table.launch.program) });
@@ -129,4 +133,18 @@ async function upgradeWithRollback(cell: Cell, program: string, { node, flags = 
   await restart(n3);
   await restart(n2);
   await restart(n1);
+}
+
+async function openNewDirectory(program: string): Promise<void> {
+  const { first } = await planned({ subject: kv, protocol: 'raft' });
+  const ignoreFiles = (): string[] =>
+    readdirSync(first.plan.directory, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.gitignore'));
+  await first.serve();
+  await kv.write(first, small('key'));
+  await first.end('SIGKILL');
+  expect(ignoreFiles()).toHaveLength(2);
+  await first.serve({ program });
+  expect(await eventually(() => kv.count(first))).toBe(1);
+  await first.end('SIGTERM');
+  expect(ignoreFiles()).toEqual(['.gitignore']);
 }
