@@ -7,6 +7,7 @@ export { createMachinesWithVolumes } from './machines.ts';
 export type { BootWithVolume, MachinesWithVolumes } from './machines.ts';
 export { platformRules, windowsDisk } from './disk/windows-disk.ts';
 export { withoutWindows, withWindows } from './plan/with-windows.ts';
+export { brokenMutationRule, mutationError } from './invariants/fail-stop.ts';
 export { chargeCalls } from './call-costs.ts';
 export { checkLeadership, leadershipOf } from './load/leadership.ts';
 export { isUndisturbed } from './load/undisturbed.ts';

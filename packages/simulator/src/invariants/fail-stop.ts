@@ -18,7 +18,27 @@ const copyCode = 'E_HISTORY_SPLIT';
 const applicationErrors = /^(E_STATE_MACHINE: |a callback that this member was given threw: )/u;
 
 const prepareError = 'E_STATE_MACHINE: prepare of ';
-const mutationError = /^E_STATE_MACHINE: (?:a|the) mutation /u;
+
+/** Matches the log line about a mutation that has thrown what may be a programming error, such as a `TypeError`. */
+export const mutationError: RegExp = /^E_STATE_MACHINE: (?:a|the) mutation /u;
+
+/**
+ * Matches the errors that a member raises in a mutation which breaks the rules of the state. They have the same class as the `TypeError`
+ * with which a program refuses an argument, so only their text tells them apart. The tests of `fuzz` provoke them.
+ */
+export const brokenMutationRule: RegExp = new RegExp(
+  [
+    '(?:The state|A reply|An event) may contain only',
+    'levels deep, or contains itself',
+    'a mutation must be synchronous',
+    'the state cannot (?:have getters|have the key|get another prototype)',
+    'a list of the state cannot have',
+    'the state was (?:frozen earlier|used after its mutation)',
+    'called after the mutation had returned',
+    'The state in a mutation is a proxy',
+  ].join('|'),
+  'u',
+);
 
 /**
  * Checks that a member fails only after an injected fault, reports an error code that fits such a fault, and does nothing
@@ -33,8 +53,7 @@ export function failStop(
   const hasFailed = (id: MemberId, lives: number): boolean => failed.size > 0 && failed.has(`${id}/${lives}`);
   return {
     event(member, event) {
-      if (event.type === 'log' && applicationErrors.test(event.text) && !(prepareMayThrow && event.text.startsWith(prepareError)))
-        ledger.violate(mutationError.test(event.text) ? 'mutation-returns' : 'clean-end', `member ${member.id}: ${event.text}`);
+      if (event.type === 'log' && applicationErrors.test(event.text)) checkException(member, event.text);
       if (event.type !== 'fatal') return;
       failed.add(`${member.id}/${member.lives}`);
       checkFailure(member, event.failure.code, event.failure.text);
@@ -49,6 +68,13 @@ export function failStop(
       if (end.how === 'exit' && end.code !== undefined) checkFailure(member, end.code, end.text ?? '');
     },
   };
+
+  function checkException({ id }: MemberRecord, text: string): void {
+    if (prepareMayThrow && text.startsWith(prepareError)) return;
+    if (!mutationError.test(text)) ledger.violate('clean-end', `member ${id}: ${text}`);
+    // Any other exception of a mutation changes nothing, and may be how the program refuses a call.
+    else if (brokenMutationRule.test(text)) ledger.violate('mutation-returns', `member ${id}: ${text}`);
+  }
 
   function checkFailure({ id, isCopy, expectedCode }: MemberRecord, code: string, text: string): void {
     // The supervisor checks that the member was removed.

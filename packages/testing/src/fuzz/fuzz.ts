@@ -43,6 +43,7 @@ export async function fuzz(options: unknown): Promise<FuzzResult> {
   let total = nothing;
   let thrown: unknown;
   let misspelling: string | undefined;
+  let warning: string | undefined;
   for (let i = 0; i < seeds; i++) {
     const protocol = fuzzer.protocolOf(firstSeed + i);
     const plan = fuzzer.planOf(protocol, firstSeed + i, seconds);
@@ -51,6 +52,7 @@ export async function fuzz(options: unknown): Promise<FuzzResult> {
     total = added(total, run);
     thrown ??= run.calls.find(({ cause }) => cause !== undefined)?.cause;
     misspelling ??= unknownTypeIn(run, fuzzer);
+    warning ??= run.warning;
   }
   if (total.commands === 0) {
     const why =
@@ -61,6 +63,7 @@ export async function fuzz(options: unknown): Promise<FuzzResult> {
   }
   // A test may send such a type on purpose, so the run does not fail.
   if (misspelling !== undefined) emitWarning(`some calls of fuzz tested nothing. ${misspelling}`);
+  if (warning !== undefined) emitWarning(warning);
   const leftOut = fuzzer.leftOut();
   return { ...total, ...(leftOut.length > 0 && { leftOut }) };
 }
@@ -87,6 +90,7 @@ async function replayed(fuzzer: Fuzzer, replay: string): Promise<FuzzResult> {
   const { protocol, plan } = await fuzzer.replayed(replay);
   const run = fuzzer.run(protocol, plan);
   const [violation] = run.violations;
+  if (violation === undefined && run.warning !== undefined) emitWarning(run.warning);
   if (violation === undefined) return added(nothing, run);
   const details = [run.describe(), 'Only this run was replayed. Remove the option replay to run all seeds again.'];
   throw new FuzzError({ subject: fuzzer.name, protocol: protocol.name, seed: plan.seed, violation, replay, details });

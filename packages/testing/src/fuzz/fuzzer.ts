@@ -24,6 +24,8 @@ export interface FuzzedRun extends SimulationResult {
   /** The number of the user's commands that were applied. */
   readonly applied: number;
   readonly calls: readonly FuzzCall<unknown, unknown>[];
+  /** The first warning of a leader about an exception in a mutation. */
+  readonly warning?: string | undefined;
   /** Describes the commands, the faults and the final state for people. */
   readonly describe: () => string;
 }
@@ -114,7 +116,7 @@ export class Fuzzer {
         workload: (scene) => (run = new FuzzRun(subject, options, scene)),
         observers: extra.watch ?? (() => []),
       });
-      return { ...result, applied: run.applied, calls: run.history(), describe: () => runText(run) };
+      return { ...result, applied: run.applied, calls: run.history(), warning: run.warning, describe: () => runText(run) };
     } finally {
       subject.release?.();
     }

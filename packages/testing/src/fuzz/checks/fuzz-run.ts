@@ -2,6 +2,7 @@ import { at } from '@quorate/interface';
 import type { ConsensusError, Stamp, StateMachine } from '@quorate/interface';
 import { drawKinds } from '@quorate/simulator';
 import type { Observer, PlannedCall, SimulationContext, Workload } from '@quorate/simulator';
+import { mutationError } from '@quorate/simulator/internal';
 import { valueText } from '../failure/value-text.ts';
 import type { FuzzCall } from '../options.ts';
 import { type Random, randomOf, withMathRandom } from '../random.ts';
@@ -36,7 +37,12 @@ export class FuzzRun implements Workload {
   /** In the order of their starts. */
   readonly commands: CommandRecord[] = [];
   readonly faults: { readonly atMs: number; readonly text: string }[] = [];
+  /** The first warning of a leader about an exception in a mutation. */
+  warning: string | undefined;
   readonly observer: Observer = {
+    event: (_, event) => {
+      if (event.type === 'log' && mutationError.test(event.text)) this.warning ??= event.text;
+    },
     struck: ({ kind, forMs, slows }, target) => {
       const text = `${kind}${slows === undefined ? '' : ` (slow ${slows})`}, n${target}${forMs > 0 ? `, for ${Math.round(forMs)} ms` : ''}`;
       this.faults.push({ atMs: this.nowMs, text });

@@ -1,6 +1,7 @@
 import { crc32 } from '@quorate/interface';
 import type { SnapshotReader, Stamp, StateMachine } from '@quorate/interface';
 import type { InvariantName } from '@quorate/simulator';
+import { brokenMutationRule } from '@quorate/simulator/internal';
 import { firstDifference, valueText } from '../failure/value-text.ts';
 import type { ResolvedFuzzOptions } from '../resolve-options.ts';
 import { attempt, check, Finding, refusePromise } from './finding.ts';
@@ -72,9 +73,12 @@ export class Model {
   apply(command: Uint8Array, stamp: Stamp, { sent, replied }: { sent: unknown; replied: (reply: Uint8Array) => void }): void {
     this.activate(stamp.version ?? 1);
     const output = applyTo(this.reference, new Uint8Array(command), stamp);
-    const isRefused = refusalIn(this.subject, output.reply) !== undefined;
+    const refusal = refusalIn(this.subject, output.reply);
+    const isRefused = refusal !== undefined;
     const reply = isRefused ? undefined : this.replyOf(output);
     replied(output.reply);
+    // The simulator sees only the one exception a minute that a leader logs, so a harmless exception could hide this one.
+    if (isRefused && brokenMutationRule.test(refusal.message)) throw new Finding('mutation-returns', refusal.message);
     const lent = new Uint8Array(command);
     const again = withLaterClock(() => applyTo(this.twin, lent, stamp));
     // A replica reuses its buffers too, so a state that keeps a view of the command must not pass.
