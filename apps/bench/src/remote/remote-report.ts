@@ -1,7 +1,7 @@
 import { counted, duration, percentage, rate, whole } from '../report/format.ts';
 import type { CallFigures } from '../report/result/cell.ts';
 import type { Generator, RemoteResult } from './remote-result.ts';
-import { callName, refusalNote } from '../report/sections/calls.ts';
+import { callName, callWarnings, refusalNote } from '../report/sections/calls.ts';
 import { codeText, commandText } from '../report/sections/provenance.ts';
 
 /** Above this share, a generator's own queue shows in the figures. */
@@ -50,7 +50,7 @@ export function remoteReport({ settings, totals, generators }: RemoteResult): st
     notes.unshift(
       'The throughput stayed below the offered rate, so latencies may grow with the length of the run. Lower --rate, or raise --in-flight.',
     );
-  if (calls.some(({ refused }) => refused > 0)) notes.push(refusalNote);
+  if (calls.some(({ refused }) => refused > 0)) notes.push(refusalNote, ...callWarnings(calls));
   const table = Object.entries(rows).map(([name, text]) => `${name.padEnd(nameWidth)}${text}`);
   return [...table, '', ...notes.map((note) => `- ${note}`), ...(notes.length > 0 ? [''] : []), ...limits, ''].join('\n');
 }

@@ -40,8 +40,34 @@ test('the types beyond the first twenty are counted together', async () => {
   expect(calls).toContainEqual(expect.objectContaining({ type: '(other types)', count: 80 }));
 });
 
+test('a TypeError of a mutation is a refusal, of which the report warns', async () => {
+  const { calls = [] } = await simulated('validating', 0);
+  expect(calls.map(({ refused, count }) => refused / count)).toEqual([0, 1, 1]);
+  const older = sampleResult();
+  const document = reportDocument({ measured: { ...older, cells: older.cells.map((cell) => ({ ...cell, calls })) } });
+  expect(markdownReport(document).match(/Warning: .* threw .*?\./gu)).toEqual([
+    'Warning: validate threw TypeError: the amount must be a number.',
+  ]);
+});
+
 test.each([
-  ['unknown command', 0.5, /type is "ad" \(allowed: add, sell\)/u],
+  'a default',
+  'a default flag',
+  'default options',
+  'an optional number',
+  'a wrapped default',
+  'the id',
+  'a wrapped id',
+  'an id with a default',
+  'a call with a default',
+  'a call that is taken apart',
+])('a function whose second parameter is %s gets what it expects', async (workload) => {
+  expect(await simulated(workload, 0)).toMatchObject({ calls: [{ type: 'got 100', count: 100 }] });
+});
+
+test.each([
+  ['no JSON', 0, /The state may contain only/u],
+  ['unknown command', 0.5, /type is "ad" \(allowed: add, sell, validate, divide\)/u],
   ['unknown query', 0.5, /lacks the query "item"/u],
   ['no query', 0.5, /read must return an object with the "type" of a query/u],
   ['broken query', 0.5, /the query "broken" threw TypeError/u],

@@ -6,19 +6,26 @@ import type { Operation } from '../workload/workload.ts';
 import { newHistogram, recordMs } from './histogram.ts';
 
 /** The answered calls of one type in one measurement. `latency` is an HdrHistogram in microseconds (V2, compressed, base64). */
-export interface CallSample extends Pick<CallFigures, 'type' | 'isRead' | 'refused'> {
+export interface CallSample extends Pick<CallFigures, 'type' | 'isRead' | 'refused' | 'warning'> {
   readonly latency: string;
 }
 
 /** Counts the answered operations of a user's workload by type. The workload bounds the number of types. */
 export class CallTally {
-  readonly #rows: { readonly type: string; readonly isRead: boolean; refused: number; readonly latency: Histogram }[] = [];
+  readonly #rows: {
+    readonly type: string;
+    readonly isRead: boolean;
+    refused: number;
+    warning?: string;
+    readonly latency: Histogram;
+  }[] = [];
 
   add({ call, isRead }: Operation, latencyMs: number): void {
     if (call === undefined) return;
     let row = this.#rows.find((known) => known.type === call.type && known.isRead === isRead);
     if (row === undefined) this.#rows.push((row = { type: call.type, isRead, refused: 0, latency: newHistogram() }));
     if (call.isRefused) row.refused++;
+    if (call.warning !== undefined) row.warning ??= call.warning;
     recordMs(row.latency, latencyMs);
   }
 
@@ -44,7 +51,9 @@ export function mergeCalls(
     const { type, isRead } = alike[0] as CallSample;
     const { count, p50Ms, p99Ms } = mergeLatencies(alike.map(({ latency }) => latency));
     const refused = alike.reduce((sum, sample) => sum + sample.refused, 0);
-    return { type, isRead, count, refused, ...(seconds !== undefined && { perSecond: count / seconds }), p50Ms, p99Ms };
+    const warning = alike.find((sample) => sample.warning !== undefined)?.warning;
+    const figures = { type, isRead, count, refused, ...(seconds !== undefined && { perSecond: count / seconds }), p50Ms, p99Ms };
+    return warning === undefined ? figures : Object.assign(figures, { warning });
   });
   return calls.length === 0 ? {} : { calls };
 }

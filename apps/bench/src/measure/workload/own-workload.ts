@@ -1,5 +1,4 @@
 import type { ConsensusError, StateMachine } from '@quorate/interface';
-import { randomOf } from '@quorate/interface/internal';
 import { decodeReply, encodeCommand, plainMachine } from '@quorate/member/assembly';
 import { decodeResult, encodeWorkloadQuery, isQueryRefused } from '@quorate/member/internal';
 import type { DrawArguments, StateMachineWorkload, StateWorkload } from '../../config/bench-config.ts';
@@ -8,8 +7,9 @@ import { checkedPart } from '../../config/create-parts.ts';
 import type { OwnWorkload } from '../../config/describe-config.ts';
 import { loadWorkload } from '../../config/load-config.ts';
 import { Fault, errorText } from '../faults.ts';
+import { drawWith } from './draw-function.ts';
 import { ownSettings } from './workload-named.ts';
-import type { Workload } from './workload.ts';
+import type { Operation, Workload } from './workload.ts';
 
 /** A user's workload. All its methods throw a `Fault` of the workload if the user's code throws. */
 export interface LoadedWorkload extends Workload {
@@ -18,6 +18,9 @@ export interface LoadedWorkload extends Workload {
 
 /** The errors that an operation itself causes, whatever the system. */
 const ownErrors: ReadonlySet<string> = new Set(['E_STATE_MACHINE', 'E_TOO_LARGE', 'E_USAGE']);
+
+/** A mutation may refuse a call with one of these errors, but more often they point to a mistake. */
+const suspectErrors: ReadonlySet<unknown> = new Set(['TypeError', 'ReferenceError', 'SyntaxError', 'URIError']);
 
 /** If so many mutations, or so many queries, throw before any succeeds, the workload has a mistake. */
 const maxFirstRefusals = 100;
@@ -29,6 +32,8 @@ const maxTypes = 20;
 export async function ownWorkload(name: string, own: OwnWorkload): Promise<LoadedWorkload> {
   const given = await loadWorkload(own.config, name);
   const source = 'state' in given ? stateSource(given) : machineSource(given);
+  const command = drawWith(given, given.command);
+  const read = given.read && drawWith(given, given.read);
   const { readShare } = own;
   let sequence = 0;
   const types = new Set<string>();
@@ -43,7 +48,8 @@ export async function ownWorkload(name: string, own: OwnWorkload): Promise<Loade
     operation(random) {
       const isRead = readShare > 0 && random() < readShare;
       try {
-        const { body, type } = source.draw(isRead, drawArguments(random, sequence++));
+        const id = sequence++;
+        const { body, type } = source.encode((isRead ? read : command)?.(random, id), isRead);
         return { body, isRead, call: { type: listedType(type), isRefused: false } };
       } catch (error) {
         throw new Fault('threw', `creating a ${isRead ? 'read' : 'command'} failed: ${errorText(error)}`, 'workload');
@@ -51,7 +57,7 @@ export async function ownWorkload(name: string, own: OwnWorkload): Promise<Loade
     },
     decode(reply, { isRead, call }) {
       try {
-        if (call !== undefined) call.isRefused = source.isRefused(reply, isRead);
+        if (call !== undefined) Object.assign(call, source.judge(reply, isRead));
         return true;
       } catch (error) {
         throw new Fault('threw', (error as Error).message, 'workload');
@@ -70,70 +76,57 @@ export async function ownWorkload(name: string, own: OwnWorkload): Promise<Loade
   };
 }
 
-function onlyInFuzz(): never {
-  throw new Fault('threw', 'only fuzz has client and calls. For the bench, use random and id');
-}
-
-/** A function written for `fuzz` must not take a missing field for an empty history, so reading either field throws. */
-const fieldsOfFuzz = Object.defineProperties({}, { client: { get: onlyInFuzz }, calls: { get: onlyInFuzz } });
-
-function drawArguments(random: () => number, id: number): DrawArguments {
-  return [
-    Object.assign(randomOf(random), { random, sequence: id }),
-    Object.assign(Object.create(fieldsOfFuzz) as object, { id }),
-  ];
-}
+type Verdict = Pick<NonNullable<Operation['call']>, 'isRefused' | 'warning'>;
 
 interface Source {
   readonly stateMachine: () => StateMachine;
-  /** Returns the next request, and its `type` if it has one. */
-  readonly draw: (isRead: boolean, given: DrawArguments) => { readonly body: Uint8Array; readonly type?: unknown };
+  /** Returns the request for what the workload has drawn, and its `type` if it has one. */
+  readonly encode: (value: unknown, isRead: boolean) => { readonly body: Uint8Array; readonly type?: unknown };
   /** Throws if the reply reports a mistake in the workload. */
-  readonly isRefused: (reply: Uint8Array, isRead: boolean) => boolean;
+  readonly judge: (reply: Uint8Array, isRead: boolean) => Verdict;
 }
 
 function stateSource(workload: StateWorkload<unknown, DrawArguments>): Source {
   const refusalsLeft = { command: maxFirstRefusals, read: maxFirstRefusals };
   return {
     stateMachine: () => plainMachine(workload.state),
-    draw(isRead, given) {
+    encode(value, isRead) {
       // An empty request is a read barrier, and has an empty reply.
       if (isRead && workload.read === undefined) return { body: new Uint8Array(0), type: 'barrier' };
-      const value = isRead ? workload.read?.(...given) : workload.command(...given);
       return { body: (isRead ? encodeWorkloadQuery : encodeCommand)(value), type: (value as { type?: unknown } | null)?.type };
     },
-    isRefused(reply, isRead) {
-      if (isRead && workload.read === undefined) return false;
+    judge(reply, isRead) {
+      if (isRead && workload.read === undefined) return { isRefused: false };
       const kind = isRead ? 'read' : 'command';
-      const isRefused = (isRead ? isQueryRefused : isMutationRefused)(reply);
-      if (!isRefused) refusalsLeft[kind] = Infinity;
+      const verdict = isRead ? { isRefused: isQueryRefused(reply) } : judgeMutation(reply);
+      if (!verdict.isRefused) refusalsLeft[kind] = Infinity;
       // Decoding the reply throws the refusal, which tells the user what is wrong.
       else if (--refusalsLeft[kind] <= 0) (isRead ? decodeResult : decodeReply)(reply);
-      return isRefused;
+      return verdict;
     },
   };
 }
 
 /** A mutation refuses by throwing. That answer goes through the log, so it counts as an operation. Throws any other error. */
-function isMutationRefused(reply: Uint8Array): boolean {
+function judgeMutation(reply: Uint8Array): Verdict {
   try {
     if (reply.length > 0) decodeReply(reply);
-    return false;
+    return { isRefused: false };
   } catch (error) {
-    const { code, outcome } = error as ConsensusError;
+    const { code, outcome, cause } = error as ConsensusError;
     if (code !== 'E_STATE_MACHINE' || outcome !== 'not-applied') throw error;
-    return true;
+    const thrown = (cause ?? {}) as { readonly name?: string; readonly message?: string };
+    return { isRefused: true, ...(suspectErrors.has(thrown.name) && { warning: `${thrown.name}: ${thrown.message}` }) };
   }
 }
 
 function machineSource(workload: StateMachineWorkload<DrawArguments>): Source {
   return {
     stateMachine: () => workload.stateMachine(),
-    draw(isRead, given) {
-      const body: unknown = isRead ? workload.read?.(...given) : workload.command(...given);
+    encode(body) {
       if (body instanceof Uint8Array) return { body };
       throw new Fault('threw', `it is ${shown(body)}, but a state machine needs a Uint8Array`);
     },
-    isRefused: () => false,
+    judge: () => ({ isRefused: false }),
   };
 }

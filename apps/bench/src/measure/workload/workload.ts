@@ -11,8 +11,8 @@ export interface Operation {
   readonly isLocal?: boolean;
   /** A request that the same client sends once this one has succeeded. Both count as one operation. */
   readonly next?: Operation;
-  /** Only for a user's workload: the type under which reports list the operation. `decode` sets `isRefused`. */
-  readonly call?: { readonly type: string; isRefused: boolean };
+  /** Only for a user's workload: the type under which reports list the operation. `decode` sets the other fields. */
+  readonly call?: { readonly type: string; isRefused: boolean; warning?: string };
 }
 
 /** Source of the operations that clients send. One object serves one load process. */

@@ -42,6 +42,8 @@ export interface CallFigures {
   readonly count: number;
   /** The number of calls whose mutation or query threw. */
   readonly refused: number;
+  /** The first exception of a mutation that may point to a mistake, such as a `TypeError`. */
+  readonly warning?: string;
   /** The mean rate. Absent in virtual time. */
   readonly perSecond?: number;
   readonly p50Ms: number;

@@ -32,8 +32,16 @@ export function callsSection(measured: BenchResult | undefined, simulated: Simul
       rows,
     };
   });
-  const notes = [refusalNote, ...(all.some(({ cells }) => cells[1] === 'read barrier') ? [barrierNote] : [])].map(prose);
+  const barriers = all.some(({ cells }) => cells[1] === 'read barrier') ? [barrierNote] : [];
+  const notes = [refusalNote, ...callWarnings(all.map(({ call }) => call)), ...barriers].map(prose);
   return all.length === 0 ? undefined : { id: callsId, heading: 'Types of calls', brief: true, blocks: [...tables, ...notes] };
+}
+
+/** Returns one warning for each type of mutation that has thrown an error such as a `TypeError`. */
+export function callWarnings(calls: readonly CallFigures[]): readonly string[] {
+  const byName = new Map(calls.flatMap((call) => (call.warning === undefined ? [] : [[callName(call), call.warning] as const])));
+  const advice = 'To refuse a call without this warning, throw an Error.';
+  return [...byName].map(([name, warning]) => `Warning: ${name} threw ${warning.replace(/\.$/u, '')}. ${advice}`);
 }
 
 /** Names a type of call, such as `book` or `read guest`. */
@@ -48,10 +56,14 @@ function measuredRows(result: BenchResult): ReturnType<typeof rowsOf> {
   );
 }
 
-function rowsOf(caption: string, system: string, calls: Cell['calls'] = []): { caption: string; cells: string[] }[] {
+function rowsOf(
+  caption: string,
+  system: string,
+  calls: Cell['calls'] = [],
+): { caption: string; call: CallFigures; cells: string[] }[] {
   return calls.map((call) => {
     const { perSecond, p50Ms, p99Ms, refused, count } = call;
     const figures = [perSecond === undefined ? '' : rate(perSecond), duration(p50Ms), duration(p99Ms)];
-    return { caption, cells: [system, callName(call), ...figures, percentage(refused / count)] };
+    return { caption, call, cells: [system, callName(call), ...figures, percentage(refused / count)] };
   });
 }
