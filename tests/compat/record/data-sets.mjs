@@ -1,5 +1,6 @@
 import { writeCounter, writeMutations, writeSpaces } from './writers/embedded.mjs';
 import { writeCatalog } from './writers/health.mjs';
+import { writeHotel } from './writers/hotel.mjs';
 import { writeBackup, writeKeys } from './writers/kv.mjs';
 import { writeLocks } from './writers/lock.mjs';
 import { writeExport, writeTables } from './writers/table.mjs';
@@ -26,6 +27,10 @@ export const dataSets = {
   },
   embedded: { ...program('../counter.mjs'), write: writeCounter, signal: 'SIGKILL' },
   'shop-mutations': { ...program('../shop.mjs', 'journal', 'first'), write: writeMutations, signal: 'SIGKILL' },
+  'hotel-journal': hotel('journal'),
+  'hotel-lines': hotel('lines'),
+  'hotel-moved': hotel('moved'),
+  'hotel-blank': hotel('blank'),
   'nodes-multi-paxos-spaces': { ...program('../nodes.mjs', '8'), write: writeSpaces, signal: 'SIGKILL' },
 };
 
@@ -48,4 +53,12 @@ function listeners(name, url, otherPort) {
 
 function program(...words) {
   return { command: 'node', urls: ['http://127.0.0.1:25010'], members: [words] };
+}
+
+function hotel(kind) {
+  return {
+    ...program('../hotel.mjs', kind, 'first'),
+    write: (url, restart) => writeHotel(kind, url, restart),
+    signal: 'SIGKILL',
+  };
 }

@@ -7,10 +7,17 @@ import { formatLink, parseLink } from '@quorate/playground';
 import { planOf, protocolNamed } from '@quorate/sim';
 
 /** The arguments of quorate-bench for each result. Add a study whose format is new or has changed; its figures need not mean anything. */
-const benchResults = { 'result.json': 'calibrate --quick --directory .' };
+const benchResults = {
+  'result.json': 'calibrate --quick --directory .',
+  'calls.json': 'compare --config ../calls.config.mjs --protocols raft --simulated --failover-trials 1',
+};
 
 /** Add a link for each new setting, fault or lesson of the playground. */
-const links = ['members=4&seconds=4&seed=987654321&faults=1000:kill:leader,1200:restart&at=2400.5', 'lesson=election'];
+const links = [
+  'members=4&seconds=4&seed=987654321&faults=1000:kill:leader,1200:restart&at=2400.5',
+  'members=3&seconds=4&faults=1000:limit-cpu:leader,1200:delay-packets:n2,1400:heal',
+  'lesson=election',
+];
 
 /** Writes the files that users keep from the tools: a plan of the simulator, links of the playground, and results of the bench. */
 export function recordToolFiles(folder) {
