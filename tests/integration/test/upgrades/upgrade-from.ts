@@ -19,7 +19,7 @@ import { upgradeToCommandIds } from './embedded-members.ts';
 import { replayByItsRules } from './plain-rules.ts';
 import { repairUnderOlderLeader } from './repair-under-older-leader.ts';
 import { changeProtocolWithRelease } from './protocol-change-with-release.ts';
-import { lastWithoutFeatures, newestRelease } from './releases.ts';
+import { firstWithMutations, lastWithoutFeatures, newestRelease } from './releases.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const subjects = [kv, lock, health, table, embeddedNode];
@@ -30,7 +30,6 @@ const cells = subjects.flatMap((subject) => protocolsOf(subject).map((protocol) 
 const withoutRocksdb = new Set(['4ab447f']);
 const lastWithoutCommandIds = 'c9a6ab8';
 const firstWithRepairs = 'c9a6ab8';
-const firstWithMutations = '247955c';
 
 /** Returns the release from which CI upgrades a cell. Each subject meets Preview 5 on one protocol, and the newest release on the others. */
 function releaseInCi({ subject, protocol }: Cell): string {
@@ -71,7 +70,9 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
       replayByItsRules(built.root),
     );
 
-    test.runIf(release === firstWithMutations)('the initial of its data may be edited', () => editAfterUpgrade(built.root));
+    test.runIf(release === firstWithMutations && tier === 'ci')('the initial of its data may be edited', () =>
+      editAfterUpgrade(built.root),
+    );
 
     test.runIf(release === lastWithoutCommandIds)(
       'embedded members fence their tasks at once, and take command ids after the upgrade',
