@@ -29,3 +29,8 @@ test.each([
 test('one worker with the member and another with a client share a state', async () => {
   expect(await twoWorkers('advice')).toEqual(['1', '2']);
 });
+
+test('a worker thread learns that its own process has the member', async () => {
+  const [told] = await twoWorkers('thread');
+  expect(told).toMatch(/^E_DATA_LOCKED: .+ by this process\. .+ workers or threads, .+ call connect in the others/u);
+});
