@@ -46,6 +46,7 @@ export const nightlyParts = [
   files('manual', 'tests/integration/test/operating/', 'tests/integration/test/contract/'),
   files('site', 'tests/browser/'),
   files('examples', 'tests/integration/test/manual/'),
+  files('frameworks', 'tests/integration/test/frameworks/'),
   files('upgrades', 'tests/integration/test/upgrades/'),
   // Each of these files keeps the cores busy, and some have timeouts of real clusters.
   files('platforms', 'tests/integration/test/platforms/', '--no-file-parallelism'),
