@@ -1,17 +1,15 @@
 import fs from 'node:fs';
 import { pageBytes } from '../format/batch-format.ts';
+import { alignedBuffer } from './aligned-buffer.ts';
 
 /** The size of the largest direct write: the largest merged batch plus the partial pages around it. */
 const bufferBytes = 1_048_576 + 4 * pageBytes;
 /** The magic numbers of ext4 and XFS, which keep direct writes and cached reads of one file coherent. */
 const fileSystems = new Set([0xef53, 0x58465342]);
 
-/** Node 20 has resizable buffers, but the ES2023 type definitions do not. */
-const ResizableBuffer = ArrayBuffer as new (bytes: number, options: { maxByteLength: number }) => ArrayBuffer;
-
-/** A resizable buffer gets its own memory mapping, so it is page-aligned, as O_DIRECT requires. */
-function alignedBuffer(bytes: number): Uint8Array {
-  return new Uint8Array(new ResizableBuffer(bytes, { maxByteLength: bytes }), 0, bytes);
+function alignedBytes(bytes: number): Uint8Array | undefined {
+  const buffer = alignedBuffer(ArrayBuffer, bytes);
+  return buffer && new Uint8Array(buffer, 0, bytes);
 }
 
 function reopenDirect(fd: number, access: number): number | undefined {
@@ -34,7 +32,8 @@ export function readDirect(
   const direct = reopenDirect(fd, fs.constants.O_RDONLY);
   if (direct === undefined) return done();
   const headBytes = offset % pageBytes;
-  const pages = alignedBuffer(Math.ceil((headBytes + bytes) / pageBytes) * pageBytes);
+  const pages = alignedBytes(Math.ceil((headBytes + bytes) / pageBytes) * pageBytes);
+  if (pages === undefined) return fs.close(direct, () => done());
   fs.read(direct, pages, 0, pages.length, offset - headBytes, (error, count) => {
     fs.close(direct, () => undefined);
     // EINVAL means that the device needs a larger alignment than a page.
@@ -63,10 +62,10 @@ export class DirectFile {
   #isBusy = false;
   #isClosing = false;
 
-  private constructor(fd: number, spare: Uint8Array[]) {
+  private constructor(fd: number, buffer: Uint8Array, spare: Uint8Array[]) {
     this.fd = fd;
     this.#spare = spare;
-    this.#buffer = spare.pop() ?? alignedBuffer(bufferBytes);
+    this.#buffer = buffer;
   }
 
   /**
@@ -75,7 +74,11 @@ export class DirectFile {
    */
   static beside(fd: number, spare: Uint8Array[]): DirectFile | undefined {
     const direct = reopenDirect(fd, fs.constants.O_WRONLY);
-    return direct === undefined ? undefined : new DirectFile(direct, spare);
+    if (direct === undefined) return undefined;
+    const buffer = spare.pop() ?? alignedBytes(bufferBytes);
+    if (buffer !== undefined) return new DirectFile(direct, buffer, spare);
+    fs.close(direct, () => undefined);
+    return undefined;
   }
 
   /**

@@ -1,15 +1,20 @@
 import { Worker } from 'node:worker_threads';
-import { at } from '@quorate/interface';
+import { at, isBytes } from '@quorate/interface';
+import { alignedBuffer } from './aligned-buffer.ts';
 import type { CallReport, FileCall, FileCalls, Finished } from './file-calls.ts';
 import { journalThreadSource } from './journal-thread-source.ts';
+import { hasRoomForThreads } from './room-for-threads.ts';
 import { createWriteSlot, holdsWrite, wake } from './write-slot.ts';
 import type { WriteSlot } from './write-slot.ts';
 
 /** A larger write is cut short, and its caller continues it. Only the pages of a buffer that were used take memory. */
 const bufferBytes = 8_388_608;
 
-/** A growable buffer gets its own memory mapping, so it is page-aligned, as O_DIRECT requires. The ES2023 types lack the option. */
-const GrowableBuffer = SharedArrayBuffer as new (bytes: number, options: { maxByteLength: number }) => SharedArrayBuffer;
+/** By default, V8 reserves 512 MiB of address space for the compiled code of each worker. */
+const resourceLimits = { codeRangeSizeMb: 16, maxYoungGenerationSizeMb: 6 };
+
+/** The threads of all data directories that are not ready yet, and so may not have reserved their memory. */
+const starting = new Set<JournalThread>();
 
 const syncSucceeded = { error: null };
 
@@ -17,12 +22,18 @@ interface Job {
   readonly call: FileCall;
   readonly done: Finished<unknown>;
   /** The copy of a write's data that the thread reads. */
-  buffer?: Buffer;
+  readonly buffer: Buffer | undefined;
 }
 
 interface Answer extends CallReport {
   readonly error: NodeJS.ErrnoException | null;
   readonly result: unknown;
+}
+
+/** Returns undefined if the runtime has no shared memory, or no address space for more of it. */
+function sharedBuffer(): Buffer | undefined {
+  const memory = 'SharedArrayBuffer' in globalThis ? alignedBuffer(SharedArrayBuffer, bufferBytes) : undefined;
+  return memory && Buffer.from(memory, 0, bufferBytes);
 }
 
 /**
@@ -51,7 +62,9 @@ export class JournalThread implements FileCalls {
 
   run<Result>(call: FileCall, done: Finished<Result>): void {
     if (!this.#isUsable) return this.#fallback.run(call, done);
-    const job = { call, done: done as Finished<unknown> };
+    const buffer = call.name === 'writev' ? (this.#spareBuffers.pop() ?? sharedBuffer()) : undefined;
+    if (call.name === 'writev' && buffer === undefined) return this.#fallback.run(call, done);
+    const job = { call, done: done as Finished<unknown>, buffer };
     this.#jobs.push(job);
     if (this.#worker === undefined) return this.#start();
     this.#worker.ref();
@@ -70,9 +83,11 @@ export class JournalThread implements FileCalls {
   #start(): void {
     let cause = 'it has exited';
     try {
+      if (!hasRoomForThreads(starting.add(this).size)) return this.#exited('ulimit -v or -d leaves too little address space');
       const workerData = (this.#slot = createWriteSlot());
       // The application's flags and preloaded modules stay out of the thread. Files that it has opened must outlive it.
-      this.#worker = new Worker(journalThreadSource, { workerData, eval: true, execArgv: [], env: {}, trackUnmanagedFds: false });
+      const options = { workerData, resourceLimits, eval: true, execArgv: [], env: {}, trackUnmanagedFds: false };
+      this.#worker = new Worker(journalThreadSource, options);
     } catch (error) {
       return this.#exited((error as Error).message);
     }
@@ -84,6 +99,7 @@ export class JournalThread implements FileCalls {
   }
 
   #begin(): void {
+    starting.delete(this);
     this.#isReady = true;
     for (const job of this.#jobs) this.#send(job);
     if (this.#ended !== undefined) this.#post(null);
@@ -92,10 +108,8 @@ export class JournalThread implements FileCalls {
   #send(job: Job): void {
     const { name, args, thenSync } = job.call;
     if (name === 'read') return this.#post({ name, args: [args[0], args[3], args[4]] });
-    if (name !== 'writev') return this.#post({ name, args });
+    if (job.buffer === undefined) return this.#post({ name, args });
     const [fd, chunks, position] = args as [number, readonly Uint8Array[], number];
-    job.buffer =
-      this.#spareBuffers.pop() ?? Buffer.from(new GrowableBuffer(bufferBytes, { maxByteLength: bufferBytes }), 0, bufferBytes);
     let bytes = 0;
     for (const chunk of chunks) {
       const part = chunk.length <= bufferBytes - bytes ? chunk : chunk.subarray(0, bufferBytes - bytes);
@@ -126,7 +140,7 @@ export class JournalThread implements FileCalls {
     if (this.#jobs.length === 0 && this.#ended === undefined) this.#worker?.unref();
     if (typeof answer === 'number') return done(null, this.#slot?.write[1], { diskMs: answer, sync: syncSucceeded });
     const { error, result } = answer;
-    if (!(result instanceof Uint8Array)) return done(error, result, answer);
+    if (!isBytes(result)) return done(error, result, answer);
     const [, target, offset] = call.args as [number, Uint8Array, number];
     target.set(result, offset);
     done(null, result.length, answer);
@@ -134,6 +148,7 @@ export class JournalThread implements FileCalls {
 
   /** The calls of a thread that has died fail, because a sync that is repeated may succeed although the first has lost data. */
   #exited(cause: string): void {
+    starting.delete(this);
     const hadBegun = this.#isReady;
     this.#worker = this.#slot = this.#slotBuffer = undefined;
     this.#isReady = false;
