@@ -7,7 +7,8 @@ let used = pool.length;
  */
 export function secureRandom(): number {
   if (used === pool.length) {
-    crypto.getRandomValues(pool);
+    // A flag of Node 20 removes the global, and a `node:vm` context does not have it.
+    (globalThis.crypto ?? process.getBuiltinModule('node:crypto').webcrypto).getRandomValues(pool);
     used = 0;
   }
   const high = (pool[used++] ?? 0) >>> 11;

@@ -1,11 +1,17 @@
 import { pbkdf2 } from 'node:crypto';
 import { crc32, encodeText } from '@quorate/interface';
 import { type PoolProbe, poolProbeKey } from '@quorate/interface/internal';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { DeadlineHeap } from '../src/deadline-heap.ts';
 import type { Deadline } from '../src/deadline-heap.ts';
 import { nodeHost } from '../src/node/node-host.ts';
 import { createTimers } from '../src/timers.ts';
+
+test('a sandbox that hides setImmediate gets advice', () => {
+  onTestFinished(() => void vi.unstubAllGlobals());
+  vi.stubGlobal('setImmediate', undefined);
+  expect(nodeHost).toThrow('@jest-environment node');
+});
 
 describe('timers', () => {
   test('run in the order of their deadlines, and never early', async () => {

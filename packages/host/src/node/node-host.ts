@@ -1,11 +1,15 @@
 import { randomFill } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
+import { argumentError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import { detach } from '../detach.ts';
 import { secureRandom } from '../secure-random.ts';
 import { createTimers } from '../timers.ts';
 import { createTurn } from '../turn.ts';
 import { fastestCrc32 } from './fastest-crc32.ts';
+
+const withoutNodeGlobals =
+  "Quorate's parts for Node need the global setImmediate, which Jest's jsdom environment hides. Begin the test file with the comment /** @jest-environment node */.";
 
 /** The `Host` (clock, timers, random source and checksums) that members and clients use on Node, Bun and Deno. */
 export interface NodeHost extends Host {
@@ -15,8 +19,10 @@ export interface NodeHost extends Host {
 
 /**
  * Creates a host, which all members and clients of a process can share. It keeps the process alive only while a timer is pending.
+ * Throws `E_USAGE` in a sandbox that hides Node's globals.
  */
 export function nodeHost(): NodeHost {
+  if (typeof setImmediate !== 'function') throw argumentError(withoutNodeGlobals);
   // `setImmediate` marks the end of a turn: it runs after Node has read all sockets that were readable in this iteration of the
   // event loop.
   const turn = createTurn((run) => setImmediate(run));

@@ -5,6 +5,12 @@ declare const TextDecoder: new (
   options: { fatal: boolean; ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string };
 
+// This must fail before a dependency does so without advice. It is a plain error, because the package's own errors may not be loaded yet.
+if (typeof TextEncoder !== 'function' || typeof TextDecoder !== 'function')
+  throw new Error(
+    "Quorate needs the globals TextEncoder and TextDecoder, which Jest's jsdom environment hides. Begin the test file with the comment /** @jest-environment node */.",
+  );
+
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 

@@ -25,10 +25,15 @@ export function isPromise(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
 }
 
+/** Unlike `instanceof`, this accepts the errors of another realm, which under Jest are all those of Node's own modules. */
+export function isError(value: unknown): value is Error {
+  return value instanceof Error || /^\[object (?:Error|DOMException)\]$/u.test(Object.prototype.toString.call(value));
+}
+
 /** Formats an error with its source location, because the caller may have no access to the member's log. */
 export function textOf(error: unknown): string {
   // `String` throws for an object whose `toString` is no function, such as a part of a command.
-  if (!(error instanceof Error)) return `${Object(error) === error ? describeValue(error) : String(error)}.`;
+  if (!isError(error)) return `${Object(error) === error ? describeValue(error) : String(error)}.`;
   const location = /([^\s/\\(]+:\d+):\d+\)?$/mu.exec(error.stack?.slice(error.stack.indexOf('\n    at ')) ?? '')?.[1];
   return `${error.name}: ${error.message.replace(/\.$/u, '')}${location === undefined ? '' : ` (${location})`}.`;
 }

@@ -1,7 +1,7 @@
 import type { TrialResult } from '@quorate/replica/internal';
 import { isPlain, plainProblem } from '../plain-data.ts';
 import { plainHash } from '../plain-hash.ts';
-import { textOf } from '../plain-values.ts';
+import { isPromise, textOf } from '../plain-values.ts';
 import type { StateDefinition } from '../state-definition.ts';
 
 export interface Upgrade<State extends object> {
@@ -47,9 +47,9 @@ function* problemOf<State extends object>(
     yield;
     try {
       const result: unknown = definition.upgrade?.(copy, version);
-      if (result instanceof Promise) {
+      if (isPromise(result)) {
         // The refusal below reports this function. Unhandled, its rejection would end the process.
-        result.catch(() => undefined);
+        (result as PromiseLike<unknown>).then(undefined, () => undefined);
         return `upgrade(state, ${version}) returned a promise, but must be synchronous.`;
       }
       if (isNewState(result, copy, copies))

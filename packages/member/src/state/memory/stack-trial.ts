@@ -1,3 +1,5 @@
+import { isError } from '../plain-values.ts';
+
 /** An input of this size can come close to the end of the stack by being spread into arguments, or by its nesting. */
 const largeInputBytes = 2048;
 /** Arguments that occupy an eighth of Node's default stack, and fewer for small inputs, which must stay cheap. */
@@ -5,7 +7,7 @@ const padding = { large: Array.from({ length: 16_384 }, () => 0), small: Array.f
 
 /** Whether the stack overflows depends on the member, so `apply` must not catch such an error: the states would diverge. */
 export function isStackOverflow(error: unknown): boolean {
-  return error instanceof RangeError && error.message.includes('call stack');
+  return isError(error) && error.name === 'RangeError' && error.message.includes('call stack');
 }
 
 /**

@@ -4,7 +4,7 @@ import { fieldsOf } from '@quorate/interface/internal';
 import type { CallMeter } from '../memory/call-meter.ts';
 import { plainSize } from '../memory/plain-size.ts';
 import { isStackOverflow } from '../memory/stack-trial.ts';
-import { checkPlain, isPromise, textOf } from '../plain-values.ts';
+import { checkPlain, isError, isPromise, textOf } from '../plain-values.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { recordWrites } from './draft/record-writes.ts';
 import { encodingSize } from './draft/value-sizes.ts';
@@ -71,7 +71,7 @@ export function runMutation(
     } catch (error) {
       // The error may hold parts of the draft, which end with this function.
       thrown = fieldsOf(error, Infinity);
-      throw error instanceof Error ? error : JSON.stringify(thrown);
+      throw isError(error) ? error : JSON.stringify(thrown);
     }
   };
   try {
@@ -93,7 +93,7 @@ export function runMutation(
 }
 
 function isBug(error: unknown): boolean {
-  if (!(error instanceof Error)) return false;
+  if (!isError(error)) return false;
   const { code } = error as { readonly code?: unknown };
   // `E_USAGE` reports a reply or an event that is not JSON, and the codes of Node's own errors begin with `ERR_`.
   if (code === 'E_USAGE' || error.name === 'DataCloneError' || isStackOverflow(error)) return true;

@@ -1,0 +1,15 @@
+import { runInNewContext } from 'node:vm';
+import { expect, it } from 'vitest';
+import { defineState } from '../../src/index.ts';
+import { isStackOverflow } from '../../src/state/memory/stack-trial.ts';
+import { Deployed } from '../fixtures/deploys.ts';
+
+it('an error of another realm is described like any other', async () => {
+  const fail = runInNewContext('() => null.total') as () => void;
+  const cluster = await new Deployed({ state: defineState({ name: 'c', initial: {}, mutations: { fail } }) }).start();
+  await expect(cluster.send('a', { type: 'fail' })).rejects.toThrow('changed nothing: TypeError: Cannot read');
+});
+
+it('a stack overflow in another realm is recognized', () => {
+  expect(isStackOverflow(runInNewContext('const f = () => 1 + f(); try { f(); } catch (error) { error; }'))).toBe(true);
+});
