@@ -116,7 +116,13 @@ describe('in a process whose heap is nearly full', () => {
   beforeAll(async () => {
     const collectGarbage = (): void => void Object.assign(heap, { garbage: 0, collections: heap.collections + 1 });
     const allocated = () => onHeap((heap.live += heap.growth) + heap.garbage);
-    cluster = await started({ limit: onHeap(35 * mib), capacity: onHeap(100 * mib), allocated, collectGarbage });
+    cluster = await started({
+      limit: onHeap(35 * mib),
+      capacity: onHeap(100 * mib),
+      uncountedBytes: 16 * mib,
+      allocated,
+      collectGarbage,
+    });
   });
   const read = (look: unknown) => cluster.world.run(cluster.get('b').read(look as never));
   const scan = (s: State): number => sum(s.points);

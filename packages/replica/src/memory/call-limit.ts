@@ -16,8 +16,6 @@ export type CallLimit = (call: CallMemory, nextBytes: number) => string | undefi
 /** What a call may hold, as a multiple of the limit for states. Calls are synchronous, so one allowance serves all groups of a node. */
 const callShare = 1.5;
 const minAllowedBytes = 2 ** 20;
-/** `allocated` leaves out the young generation, whose survivors move to the old generation all at once. */
-const youngBytes = 16 * 2 ** 20;
 /** A collection must leave this fraction of the capacity free, or the call would go from one collection to the next. */
 const freeAfterCollection = 1 / 16;
 
@@ -35,12 +33,12 @@ export function allowanceProblem({ bytes }: CallMemory, limit: MemoryUse, heldBy
  * what the call has added so far once more, because a growing list or map doubles at once.
  */
 export function processProblem(call: CallMemory, nextBytes: number, source: MemorySource, name: string): string | undefined {
-  const { capacity } = source;
+  const { capacity, uncountedBytes = 0 } = source;
   if (capacity === undefined) return undefined;
   const needed = (): MemoryUse => {
     const allocated = source.allocated();
     call.least = lowerUse(call.least ?? allocated, allocated);
-    const addedBytes = Math.max(allocated.heapBytes - call.least.heapBytes, Math.min(call.bytes - nextBytes, youngBytes));
+    const addedBytes = Math.max(allocated.heapBytes - call.least.heapBytes, Math.min(call.bytes - nextBytes, uncountedBytes));
     return addUse(allocated, onHeap(addedBytes + nextBytes));
   };
   if (usedShare(needed(), capacity) < 1) return undefined;

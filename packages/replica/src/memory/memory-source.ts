@@ -6,6 +6,8 @@ export interface MemorySource {
   readonly limit: MemoryUse;
   /** The result of `allocated` at which the process is about to run out of memory. Default: unknown. */
   readonly capacity?: MemoryUse;
+  /** How much of the newest objects `allocated` may leave out, although they can all survive. Default: 0. */
+  readonly uncountedBytes?: number;
   /** Returns what the process holds beyond an empty member, including garbage. It must be cheap. */
   allocated(): MemoryUse;
   collectGarbage(): void;

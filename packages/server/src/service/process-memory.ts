@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import v8 from 'node:v8';
 import { resourceLimits } from 'node:worker_threads';
-import type { ResourceLimits } from 'node:worker_threads';
+import { heapSizes } from './heap-sizes.ts';
+import type { HeapSources } from './heap-sizes.ts';
 
 /** The memory that a process may use before it is killed. */
 export interface ProcessMemory {
@@ -12,13 +13,13 @@ export interface ProcessMemory {
   readonly totalBytes: number;
 }
 
+/** The limits of a process, with the one that only the checks of its heap need. */
+export interface MemorySizes extends ProcessMemory {
+  readonly semiSpaceBytes: number;
+}
+
 /** The inputs from which the memory limits are computed. */
-export interface MemorySources {
-  readonly heapSizeLimit: number;
-  /** `NODE_OPTIONS` and Node's arguments, in that order. */
-  readonly nodeOptions: string;
-  /** The limits of a worker thread, which Node's options override. */
-  readonly resourceLimits?: ResourceLimits;
+export interface MemorySources extends HeapSources {
   /**
    * The result of `process.constrainedMemory()`. Without a limit it is undefined, 0, or close to 2^63 or 2^64, depending on the
    * versions of Node and cgroups.
@@ -31,8 +32,14 @@ export interface MemorySources {
 
 /** Returns the memory limits of this process. It reads a few small files, so call it once at startup. */
 export function processMemory(): ProcessMemory {
+  const { heapBytes, totalBytes } = memorySizes();
+  return { heapBytes, totalBytes };
+}
+
+export function memorySizes(): MemorySizes {
   return memoryFrom({
     heapSizeLimit: v8.getHeapStatistics().heap_size_limit,
+    v8Version: process.versions.v8,
     nodeOptions: nodeOptions(),
     resourceLimits,
     constrainedBytes: process.constrainedMemory(),
@@ -45,14 +52,11 @@ export function nodeOptions(): string {
   return [process.env['NODE_OPTIONS'] ?? '', ...process.execArgv].join(' ');
 }
 
-export function memoryFrom(sources: MemorySources): ProcessMemory {
-  const totalBytes = lowest([sources.machineBytes, sources.constrainedBytes ?? 0, ...cgroupLimits(sources.readFile)]);
-  const { heapSizeLimit, resourceLimits: worker } = sources;
-  const flagMib = (flag: RegExp): number => Number([...sources.nodeOptions.matchAll(flag)].at(-1)?.[1] ?? 0);
-  // V8's heap limit includes the young generation, which has the size of three semi-spaces and holds no long-lived objects.
-  const youngMib = 3 * flagMib(/--max[-_]semi[-_]space[-_]size=(\d+)/gu) || (worker?.maxYoungGenerationSizeMb ?? 0);
-  const oldMib = flagMib(/--max[-_]old[-_]space[-_]size=(\d+)/gu) || (worker?.maxOldGenerationSizeMb ?? 0);
-  return { heapBytes: lowest([heapSizeLimit, heapSizeLimit - youngMib * 2 ** 20, oldMib * 2 ** 20, totalBytes]), totalBytes };
+export function memoryFrom(sources: MemorySources): MemorySizes {
+  const knownToNode = lowest([sources.machineBytes, sources.constrainedBytes ?? 0]);
+  const totalBytes = lowest([knownToNode, ...cgroupLimits(sources.readFile)]);
+  const { oldBytes, semiSpaceBytes } = heapSizes(sources, knownToNode);
+  return { heapBytes: lowest([oldBytes, totalBytes]), totalBytes, semiSpaceBytes };
 }
 
 /**

@@ -53,6 +53,41 @@ test('a member in a worker has a thread for its journal, which lets the process 
   expect(lines).toEqual(['worker', 'closed']);
 });
 
+test('a young generation that is larger than the old one does not let a mutation exhaust the heap', async () => {
+  const lines = await run(
+    `const { defineState } = await import(${built('server')});
+    const mutations = {
+      fill: (s) => s.points.push(...Array.from({ length: 2500 }, (_, i) => [i, 7])),
+      expand: (s) => s.points.map(([x]) => Array.from({ length: 40 }, () => ({ x }))).length,
+    };
+    const member = await open({ state: defineState({ name: 'series', initial: { points: [] }, mutations }) });
+    for (let i = 0; i < 20; i++) await member.execute({ type: 'fill' }, { timeoutMs: 60_000 });
+    console.log(await member.execute({ type: 'expand' }, { timeoutMs: 60_000 }).catch(({ code }) => code));
+    await member.close();`,
+    () => ['--max-old-space-size=64', '--min-semi-space-size=128', '--max-semi-space-size=128'],
+  );
+  expect(lines).toEqual(['E_TOO_LARGE']);
+});
+
+test("the journal's thread reserves little address space", { skip: process.platform !== 'linux' }, async () => {
+  const [grownMib] = await run(`import fs from 'node:fs';
+    const { JournalThread } = await import(${built('storage-file').replace('index.js', 'node/journal-thread.js')});
+    const mappedMib = () => /VmSize:\\s+(\\d+)/.exec(fs.readFileSync('/proc/self/status', 'utf8'))[1] / 1024;
+    const start = () => new Promise((done) => new JournalThread(undefined, console.log).run({ name: 'fstat', args: [1] }, done));
+    // The first worker also makes V8's background threads reserve memory.
+    await start();
+    const before = mappedMib();
+    await start();
+    console.log(mappedMib() - before);`);
+  expect(Number(grownMib)).toBeLessThan(400);
+});
+
+test('a sandbox that hides TextDecoder gets advice', async () => {
+  const lines = await run(`delete globalThis.TextDecoder;
+    await import(${built('client')}).catch(({ message }) => console.log(message));`);
+  expect(lines).toEqual([expect.stringContaining('@jest-environment node')]);
+});
+
 test('forceCollections: false leaves the flags of V8 alone', async () => {
   const lines = await run(`import v8 from 'node:v8';
     v8.setFlagsFromString = (flag) => console.log(flag);

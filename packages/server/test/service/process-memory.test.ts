@@ -7,6 +7,7 @@ const mib = 2 ** 20;
 function mibOf(sources: Partial<MemorySources>, files: Record<string, string> = {}): [heap: number, total: number] {
   const { heapBytes, totalBytes } = memoryFrom({
     heapSizeLimit: 4144 * mib,
+    v8Version: '11.3.244.8-node.38',
     nodeOptions: '',
     constrainedBytes: undefined,
     machineBytes: 16_384 * mib,
@@ -17,7 +18,7 @@ function mibOf(sources: Partial<MemorySources>, files: Record<string, string> = 
 }
 
 it.each([undefined, 0, 2 ** 63 - 4096, 2 ** 64])("takes the machine's memory if Node reports %s", (constrainedBytes) => {
-  expect(mibOf({ constrainedBytes })).toEqual([4144, 16_384]);
+  expect(mibOf({ constrainedBytes })).toEqual([4096, 16_384]);
 });
 
 it("takes the container's limit, which also bounds the heap", () => {
