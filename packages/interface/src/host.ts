@@ -38,9 +38,10 @@ export interface Host {
 export interface Disk {
   /**
    * Opens a file and returns its handle. `read` and `write` need an existing file, and `write` also allows reading. `create`
-   * makes an empty file that only its owner may read, and fails if the file exists.
+   * makes an empty file that only its owner may read, and fails if the file exists. `isBackground` is a hint that no write of the member
+   * depends on this file, even if its folder was passed to `prioritize`.
    */
-  open(path: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void): void;
+  open(path: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void, isBackground?: boolean): void;
   /**
    * Writes the chunks at `offset`. It may write fewer bytes than requested without failing, so check the count. `syncFollows` is a hint
    * that `sync` is called next, so that the disk can do both in one job.

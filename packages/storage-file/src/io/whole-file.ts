@@ -60,10 +60,12 @@ export function writeNew(disk: Disk, path: string, bytes: Uint8Array, done: Done
 }
 
 /** Opens an empty file in place of any leftover. If the leftover cannot be removed, that failure is passed, because it names the cause. */
-export function createAnew(disk: Disk, path: string, done: (file: number | Failure) => void): void {
-  disk.remove(path, (unremoved) =>
-    disk.open(path, 'create', (file) => done(isFailure(file) && unremoved?.code === 'E_DISK_ACCESS' ? unremoved : file)),
-  );
+export function createAnew(disk: Disk, path: string, done: (file: number | Failure) => void, isBackground = false): void {
+  disk.remove(path, (unremoved) => {
+    const opened = (file: number | Failure): void =>
+      done(isFailure(file) && unremoved?.code === 'E_DISK_ACCESS' ? unremoved : file);
+    disk.open(path, 'create', opened, isBackground);
+  });
 }
 
 /** Writes all bytes, continuing after short writes. */

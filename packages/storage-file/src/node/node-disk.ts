@@ -8,6 +8,7 @@ import { absolutePath } from './absolute-path.ts';
 import { CpuWait } from './cpu-wait.ts';
 import { DescriptorReserve } from './descriptor-reserve.ts';
 import { DirectFile, readDirect } from './direct-file.ts';
+import { DirectoryCalls } from './directory-calls.ts';
 import { DirectoryNames } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
 import type { DirectoryLock } from './directory-lock.ts';
@@ -18,7 +19,6 @@ import type { FileCall, FileCalls, Finished } from './file-calls.ts';
 import { defaultLeaseLimits } from './lock-lease.ts';
 import { openFile } from './open-file.ts';
 import type { OpenFile } from './open-file.ts';
-import { PriorityCalls } from './priority-calls.ts';
 import { callBack, whileValid } from './while-valid.ts';
 import { pageBytes } from '../format/batch-format.ts';
 import { LoopShare } from '../io/loop-share.ts';
@@ -67,8 +67,8 @@ class NodeDisk implements Disk {
   readonly #files = new Map<number, OpenFile>();
   readonly #locks = new Map<string, DirectoryLock>();
   /** By the name of the lock, so that a directory that hangs holds up no other. */
-  readonly #priorities = new Map<string, PriorityCalls>();
-  readonly #newPriority: () => PriorityCalls;
+  readonly #priorities = new Map<string, DirectoryCalls>();
+  readonly #newPriority: () => DirectoryCalls;
   readonly #descriptors = new DescriptorReserve();
   readonly #cpuWait = new CpuWait();
   readonly #retries = new HeldFileRetries((delayMs, run) => void setTimeout(run, delayMs));
@@ -79,7 +79,7 @@ class NodeDisk implements Disk {
   constructor(limits: SyncLimits, share: LoopShare | undefined, report: (text: string) => void, crc32: Crc32) {
     this.crc32 = crc32;
     this.#gauge = createSyncGauge(limits, () => this.#cpuWait.sinceMarkMs(performance.now()), share);
-    this.#newPriority = () => new PriorityCalls(this.#gauge, limits.stallMs, report);
+    this.#newPriority = () => new DirectoryCalls(this.#gauge, limits.stallMs, report);
     this.#names = new DirectoryNames(this.#descriptors, report, (name) => this.#locks.has(`${name}/lock`));
   }
 
@@ -95,13 +95,13 @@ class NodeDisk implements Disk {
     return this.#priorityOf(folder)?.isQueued === true;
   }
 
-  open(name: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void): void {
+  open(name: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void, isUnneeded = false): void {
     const denied = deniedAccess('open', name, mode === 'read' ? 'fs.read' : 'fs.write');
     if (denied !== undefined) return done(denied);
     const flags = mode === 'read' ? 'r' : mode === 'write' ? 'r+' : 'wx+';
     const lease = this.#lockOf(name)?.lease;
     // The scrub opens files only to read them. On Windows its open file would keep a writer from replacing that file.
-    const isBackground = mode === 'read' && process.platform !== 'win32';
+    const isBackground = isUnneeded || (mode === 'read' && process.platform !== 'win32');
     const open = (settle: (file: number | Failure, isHeld?: boolean) => void): void =>
       this.#descriptors.open(this.#callsFor({ path: name, isBackground }), name, flags, (error, fd) => {
         if (error) return settle(diskFailure('open', name, error), mayBeHeld(error, process.platform));
@@ -152,7 +152,7 @@ class NodeDisk implements Disk {
     if (isInline) return writeInline(bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes, finish);
     const args = [bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes];
     const thenSync = syncFollows ? open.fd : undefined;
-    this.#callsFor(open).run({ name: 'writev', args, isLong: bytes > smallBytes, thenSync }, finish);
+    this.#callsFor(open, syncFollows).run({ name: 'writev', args, isLong: bytes > smallBytes, thenSync }, finish);
   }
 
   bypassCache(file: number, isWanted: boolean): void {
@@ -239,7 +239,7 @@ class NodeDisk implements Disk {
   syncDirectory(name: string, done: Done): void {
     const denied = deniedAccess('sync', name, 'fs.read');
     if (denied !== undefined) return done(denied);
-    this.#names.sync(this.#priorityOf(name) ?? inPool, name, (error) =>
+    this.#names.sync(this.#priorityOf(name)?.others ?? inPool, name, (error) =>
       done(error ? diskFailure(error.syscall ?? 'fsync', name, error) : undefined),
     );
   }
@@ -279,7 +279,10 @@ class NodeDisk implements Disk {
   }
 
   rename(from: string, to: string, done: Done): void {
-    this.#change('rename', [from, to], 'rename', done);
+    this.#change('rename', [from, to], 'rename', (failed) => {
+      if (failed === undefined) for (const open of this.#files.values()) if (open.path === from) open.path = to;
+      done(failed);
+    });
   }
 
   remove(name: string, done: Done): void {
@@ -303,7 +306,7 @@ class NodeDisk implements Disk {
   list(name: string, done: (names: readonly string[] | Failure) => void): void {
     const denied = deniedAccess('list', name, 'fs.read');
     if (denied !== undefined) return done(denied);
-    this.#descriptors.list(this.#priorityOf(name) ?? inPool, name, (error, names) =>
+    this.#descriptors.list(this.#priorityOf(name)?.others ?? inPool, name, (error, names) =>
       done(error ? diskFailure('list', name, error) : names),
     );
   }
@@ -395,13 +398,17 @@ class NodeDisk implements Disk {
     return undefined;
   }
 
-  #priorityOf(folder: string): PriorityCalls | undefined {
+  #priorityOf(folder: string): DirectoryCalls | undefined {
     for (const calls of this.#priorities.values()) if (calls.folders.has(folder)) return calls;
     return undefined;
   }
 
-  #callsFor({ path, isBackground = false }: { readonly path: string; readonly isBackground?: boolean }): FileCalls {
-    return (isBackground ? undefined : this.#priorityOf(folderOf(path))) ?? inPool;
+  #callsFor(
+    { path, isBackground = false }: { readonly path: string; readonly isBackground?: boolean },
+    isBatch = false,
+  ): FileCalls {
+    const calls = isBackground ? undefined : this.#priorityOf(folderOf(path));
+    return (isBatch ? calls?.batches : calls?.others) ?? inPool;
   }
 
   #file(file: number): OpenFile {

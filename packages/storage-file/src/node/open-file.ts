@@ -7,7 +7,8 @@ import type { Lease } from './lock-lease.ts';
  */
 export interface OpenFile {
   readonly fd: number;
-  readonly path: string;
+  /** The file's present name, which follows renamings. */
+  path: string;
   /** The lease on the file's directory, if that needs one. */
   readonly lease: Lease | undefined;
   /** True if no write of the member depends on this file, whatever its folder. */

@@ -4,12 +4,10 @@ import type { FileCall, FileCalls, Finished } from './file-calls.ts';
 import { JournalThread } from './journal-thread.ts';
 
 /**
- * Keeps the calls on which the writes of one data directory depend out of the thread pool, where they would wait for the application's
+ * Keeps one queue of calls on which a member's writes depend out of the thread pool, where they would wait for the application's
  * jobs. A thread costs about 10 MB, so short calls run in the event loop until syncs leave it, or until a call is long.
  */
 export class PriorityCalls implements FileCalls {
-  /** The folders whose files these calls serve. */
-  readonly folders: Set<string> = new Set();
   readonly #pool = new WatchedPool();
   readonly #thread: JournalThread;
   readonly #gauge: Pick<SyncGauge, 'mode'>;

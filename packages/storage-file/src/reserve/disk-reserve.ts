@@ -1,4 +1,5 @@
 import { isFailure } from '@quorate/interface';
+import type { Failure } from '@quorate/interface';
 import { inOrder } from '../io/loop.ts';
 import { createAnew } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
@@ -132,7 +133,7 @@ export class DiskReserve {
     const { disk, directory } = this.#options;
     const temporary = `${directory}/reserve.tmp`;
     const rename = (next: Done): void => disk.rename(temporary, `${directory}/${nameOf(number)}`, next);
-    createAnew(disk, temporary, (file) => {
+    const created = (file: number | Failure): void => {
       if (isFailure(file)) return done(file);
       const fill = (next: Done): void => fillZeros({ disk }, { file, from: 0, to: this.#pieceBytes }, next);
       inOrder([fill, (next) => disk.sync(file, next)], (failed) => {
@@ -141,7 +142,8 @@ export class DiskReserve {
         if (failed !== undefined || number !== this.#held + 1) disk.remove(temporary, () => done(failed));
         else inOrder([rename, (next) => disk.syncDirectory(directory, next)], done);
       });
-    });
+    };
+    createAnew(disk, temporary, created, true);
   }
 }
 

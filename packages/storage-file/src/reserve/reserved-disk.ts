@@ -30,9 +30,9 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
   const open = new Set<number>();
   const reserved: Omit<Disk, 'syncMode'> = {
     crc32: disk.crc32,
-    open: (path, mode, done) =>
+    open: (path, mode, done, isBackground) =>
       repeat<number | Failure>(
-        (next) => disk.open(path, mode, next),
+        (next) => disk.open(path, mode, next, isBackground),
         (file) => {
           if (!isFailure(file)) open.add(file);
           done(file);

@@ -10,6 +10,7 @@ import { refuse } from '../../../../tests/support/refuse-files.ts';
 import { fileSharedStorage, fileStorage, nodeDisk } from '../../src/index.ts';
 import { WatchedPool } from '../../src/node/file-calls.ts';
 import { localThreads } from '../fixtures/local-threads.ts';
+import type { LocalThread } from '../fixtures/local-threads.ts';
 
 const fast = { stallMs: Number.POSITIVE_INFINITY, slowMs: Number.POSITIVE_INFINITY };
 const slow = { stallMs: 0, fastMs: 0 };
@@ -51,7 +52,14 @@ async function settled(disk: Disk) {
   const subject = await opened(disk);
   await subject.append();
   await ask((done) => subject.storage.rememberPeer(7, 'disk-7', done));
+  // The first sync always runs in the event loop, so only this write starts the thread for batches.
+  await subject.append();
   return subject;
+}
+
+/** Returns the first thread that has written a batch of a journal. */
+function batchThread(threads: readonly LocalThread[]): LocalThread {
+  return threads.find(({ jobs }) => jobs.some(({ thenSync }) => thenSync !== undefined)) ?? expect.fail('no thread has a batch');
 }
 
 /** From now on, a call that needs the thread pool throws. Nothing waits for `close`. */
@@ -116,9 +124,9 @@ describe("the journal's thread", () => {
     expect(threads).toEqual([]);
     await append(600_000);
     await expect.poll(() => threads).toMatchObject([{ keepsAlive: false }]);
-    const written = append(600_000);
-    expect(threads).toMatchObject([{ keepsAlive: true }]);
-    await written;
+    const ref = vi.spyOn(threads[0], 'ref');
+    await append(600_000);
+    expect(ref).toHaveBeenCalled();
     await close();
     expect(threads).toMatchObject([{ hasExited: true }]);
   });
@@ -153,7 +161,7 @@ describe("the journal's thread", () => {
     const threads = localThreads();
     const pass = stoppedClock();
     const { append, syncsMs } = await settled(nodeDisk({ syncLimits: slow }));
-    const jobs = threads[0]?.jobs ?? [];
+    const { jobs } = batchThread(threads);
     jobs.length = 0;
     const sync = vi.spyOn(fs, 'fdatasyncSync').mockImplementation(() => pass(4));
     let cpuWaitMs = 0;
@@ -165,15 +173,46 @@ describe("the journal's thread", () => {
     expect([sync.mock.calls.length, syncsMs.at(-1)]).toEqual([1, cpuWaitMs === 0 ? 4 : 3]);
   });
 
+  it('writes batches while the next segment and the identity file wait for the disk', async () => {
+    const threads = localThreads();
+    const { storage, append } = await settled(nodeDisk({ syncLimits: slow }));
+    const other = threads.find((thread) => thread !== batchThread(threads));
+    const held = vi.spyOn(other, 'postMessage').mockImplementation(() => undefined);
+    storage.rememberPeer(8, 'disk-8', () => undefined);
+    // A segment is prepared once a quarter of the previous one is used.
+    for (const bytes of [20_000, 10, 10]) await append(bytes);
+    const jobs = held.mock.calls.map(([job]) => job);
+    held.mockRestore();
+    for (const job of jobs) other.postMessage(job);
+    expect(jobs.map(({ args }) => path.basename(args[0]))).toEqual(['identity.tmp', 'fill.tmp']);
+  });
+
+  it('leaves the writes and syncs of the reserve to the pool', async () => {
+    localThreads();
+    const disk = Object.assign(nodeDisk({ syncLimits: slow }), { freeBytes: () => 100_000_000 });
+    const { storage, directory } = await settled(disk);
+    const [inPool, onThread] = [vi.spyOn(fs, 'fdatasync'), vi.spyOn(fs, 'fdatasyncSync')];
+    storage.freeBytes?.();
+    await expect.poll(() => fs.existsSync(`${directory}/reserve-7`)).toBe(true);
+    expect([inPool.mock.calls.length, onThread.mock.calls.length]).toEqual([7, 0]);
+  });
+
+  it('names a new segment in an error, and not its temporary file', async () => {
+    localThreads();
+    const { append } = await settled(nodeDisk({ syncLimits: slow }));
+    vi.spyOn(fs, 'fdatasyncSync').mockImplementation(() => expect.fail('lost'));
+    await expect(append()).rejects.toThrow(/cannot fdatasync \S*0001\.seg/u);
+  });
+
   it('gets no call of a snapshot', async () => {
     const threads = localThreads();
     const { storage } = await settled(nodeDisk({ syncLimits: slow }));
-    const before = threads[0]?.jobs.length;
+    const before = threads.map(({ jobs }) => jobs.length);
     const bytes = new Uint8Array(1000);
     const writer = await ask<SnapshotWriter>((done) => storage.snapshots.writer(sampleMeta(1), false, done));
     await ask((done) => writer.write(bytes, done));
     await ask((done) => writer.finish(crc32(bytes, 0), done));
-    expect(threads[0]?.jobs.length).toBe(before);
+    expect(threads.map(({ jobs }) => jobs.length)).toEqual(before);
   });
 
   it('closes the files that it has opened, and leaves those of the scrub to the pool, except on Windows', async () => {
@@ -195,13 +234,13 @@ describe("the journal's thread", () => {
     const threads = localThreads();
     const disk = nodeDisk({ syncLimits: slow });
     const [first, second] = [await settled(disk), await settled(disk)];
-    Object.assign(threads[0] ?? {}, { hangs: true });
+    const thread = Object.assign(batchThread(threads), { hangs: true });
     const hanging = first.append();
     await second.append();
     forbidPool();
-    threads[0]?.exit(new Error('out of memory'));
+    thread.exit(new Error('out of memory'));
     await expect(hanging).rejects.toThrow(/E_DISK_IO: .*journal's thread: out of memory/u);
-    expect(threads).toHaveLength(2);
+    expect(threads).toHaveLength(4);
   });
 
   it.each([
