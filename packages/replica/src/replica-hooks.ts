@@ -76,6 +76,8 @@ export interface ReplicaHooks {
   /** What makes a member withdraw while its disk completes no writes. The replicas of a node delegate that to the directory's. */
   readonly diskStall?: {
     readonly isStalled: boolean;
+    /** True if it has withdrawn because its journal was deleted or moved. */
+    readonly lacksJournal?: boolean;
     rank(): number;
     delegate(target: { rank(): number; report(witness: object, isStalled: boolean): void }, sharesEngine: boolean): void;
     report(witness: object, isStalled: boolean): void;

@@ -320,6 +320,7 @@ export class Startup<M> {
     const { member } = this.parts;
     if (member.state === 'starting') member.become('running');
     this.parts.repair.begin();
+    member.diskHealth.watchFiles();
     member.replay.started(this.storedTo, member.options.host.wallMs());
     this.done();
   }

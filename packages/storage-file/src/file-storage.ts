@@ -32,6 +32,8 @@ import { decodeGenesis, encodeGenesis, readMember, writeGenesis, writeMark } fro
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions, GivenOptions } from './options.ts';
 import { makeDataDirectory } from './identity/make-directory.ts';
+import { guardedDisk } from './presence/guarded-disk.ts';
+import { JournalPresence } from './presence/journal-presence.ts';
 import { readRepair, writeRepair } from './repair/repair-file.ts';
 import { missingRoom, setAside } from './repair/set-aside.ts';
 import { DiskReserve } from './reserve/disk-reserve.ts';
@@ -66,6 +68,7 @@ const maxSpaceWaits = 20;
 export class FileStorage implements Storage {
   protected readonly isShared: boolean = false;
   protected readonly snapshotDisk: Disk;
+  readonly #presence: JournalPresence;
   readonly #reserve: DiskReserve;
   readonly #options: Required<FileStorageOptions>;
   readonly #smallFiles: SmallFiles;
@@ -85,7 +88,9 @@ export class FileStorage implements Storage {
   /** The callbacks that wait for `close` to finish. */
   #closing: Done[] = [];
 
-  constructor(options: Required<FileStorageOptions>) {
+  constructor(given: Required<FileStorageOptions>) {
+    this.#presence = new JournalPresence(given);
+    const options = { ...given, disk: guardedDisk(given.disk, this.#presence) };
     this.#reserve = new DiskReserve(options);
     this.#options = { ...options, disk: reservedDisk(options, this.#reserve, maxSpaceWaits) };
     this.snapshotDisk = reservedDisk(options, this.#reserve, 0);
@@ -201,7 +206,9 @@ export class FileStorage implements Storage {
     if (this.#closing.length > 0 || !this.#locked || this.#isRecordQueued) return;
     this.#isRecordQueued = true;
     const written: Done = (failed) =>
-      failed && this.#options.report(`${failed.code}: the progress of the journal could not be recorded: ${failed.text}`);
+      failed &&
+      !this.#presence.isMissing &&
+      this.#options.report(`${failed.code}: the progress of the journal could not be recorded: ${failed.text}`);
     this.#amend(() => {
       this.#isRecordQueued = false;
       return {};
@@ -295,6 +302,10 @@ export class FileStorage implements Storage {
     return () => scrub.stop();
   }
 
+  watchFiles(report: (problem: Failure | undefined) => void): () => void {
+    return this.#presence.begin(report);
+  }
+
   /** Returns the segments and snapshots that the scrub verifies. */
   protected journalTargets(directory: string): ScrubTarget[] {
     invariant(this.#journal instanceof FileJournal, 'the storage is not open');
@@ -306,6 +317,7 @@ export class FileStorage implements Storage {
     const done = this.#begin(written);
     const run = (): void =>
       write((failed) => {
+        if (this.#presence.postpone(failed, run)) return;
         done(failed);
         this.#rewrites.shift();
         this.#rewrites[0]?.();
@@ -317,15 +329,20 @@ export class FileStorage implements Storage {
   close(done: (failed?: Failure) => void): void {
     this.#closing.push(done);
     if (this.#closing.length > 1) return;
-    if (this.#inFlight > 0) this.#whenIdle = () => this.#close();
-    else this.#close();
+    this.#presence.end(() => {
+      if (this.#inFlight > 0) this.#whenIdle = () => this.#close();
+      else this.#close();
+    });
   }
 
   #close(): void {
     const finish = (failed?: Failure): void => {
       const waiting = this.#closing;
       this.#closing = [];
-      for (const done of waiting) done(failed);
+      // Without its directory, a storage has nothing to leave in order.
+      const isMoot = this.#presence.isMissing && failed?.code === 'E_DISK_MISSING';
+      this.#presence.isMissing = false;
+      for (const done of waiting) done(isMoot ? undefined : failed);
     };
     const release = (failed?: Failure): void => this.#unlock((unlockFailure) => finish(failed ?? unlockFailure));
     this.#snapshots?.retire();
@@ -382,6 +399,7 @@ export class FileStorage implements Storage {
       segmentBytes,
       report,
       onSync,
+      presence: this.#presence,
       reservesMarker: reserve,
       isShort: (idleBytes) => this.#reserve.isShort(idleBytes),
       ...shared,

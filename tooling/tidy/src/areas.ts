@@ -101,6 +101,7 @@ export const bindingFiles: Readonly<Record<string, 'node' | 'promises'>> = {
   'packages/member/src/errors/emit-warning.ts': 'node',
   'packages/member/src/running-machines.ts': 'node',
   'packages/storage-file/src/node/': 'node',
+  'packages/storage-file/src/node/memory/': 'node',
   'packages/transport-tcp/src/dial-options.ts': 'node',
   'packages/transport-tcp/src/free-chunk.ts': 'node',
   'packages/transport-tcp/src/node-network.ts': 'node',

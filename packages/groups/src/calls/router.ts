@@ -171,7 +171,8 @@ export class Router {
     const { directory, directoryReplica, replicas } = this.context;
     if (this.stopping?.isOver === true) return this.end(call, stopped());
     if (call.options?.signal?.aborted === true) return this.end(call, refused('E_ABORTED', 'the caller stopped waiting.'));
-    if (call.operation !== 'local' && directoryReplica.hooks?.diskStall?.isStalled === true) return this.end(call, stalled());
+    const diskStall = directoryReplica.hooks?.diskStall;
+    if (call.operation !== 'local' && diskStall?.isStalled === true) return this.end(call, stalled(diskStall.lacksJournal));
     if (!replicas.isOpen) return this.retry(call, 'this node is starting');
     const group = directory.named(call.name);
     if (group === undefined || group.machine !== (call.machine ?? group.machine)) return this.lookUp(call, group);
@@ -326,8 +327,9 @@ function overloaded(cause = ''): ConsensusError {
   );
 }
 
-function stalled(): ConsensusError {
-  return refused('E_UNAVAILABLE', 'the disk of this node does not complete writes. Call another node.');
+function stalled(lacksJournal = false): ConsensusError {
+  const cause = lacksJournal ? 'the journal of this node was deleted or moved' : 'the disk of this node does not complete writes';
+  return refused('E_UNAVAILABLE', `${cause}. Call another node.`);
 }
 
 function stopped(): ConsensusError {

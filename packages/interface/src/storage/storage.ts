@@ -199,6 +199,12 @@ export interface Storage {
    * covers all its replicas. Without this optional method, damage is noticed only when the data is needed.
    */
   scrub?(intervalMs: number, report: (event: ScrubEvent) => void): () => void;
+  /**
+   * Begins to check that a restart would find the journal. `report` gets `E_DISK_MISSING` once the journal is gone, at which
+   * the member withdraws, and undefined if it is back. Any other failure ends the member. The replica calls this once it has started, and
+   * the returned function when it ends. Without this optional method, a member goes on acknowledging writes into deleted files.
+   */
+  watchFiles?(report: (problem: Failure | undefined) => void): () => void;
   /** The log. Like `snapshots`, it may be used once `open` has completed. */
   readonly journal: Journal;
   readonly snapshots: SnapshotStore;

@@ -3,7 +3,6 @@ import type { ConsensusError, ConsensusErrorCode, LinkId, PrepareFailed, RejectR
 import { receivedError, splitCode, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
-import { stalledAdvice } from '../disk-health/disk-health.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Links } from '../peers/links.ts';
 import type { Backlog } from './backlog.ts';
@@ -98,7 +97,8 @@ export class Refusals<M> {
     const { limits } = member.options;
     const notRunning = member.notRunning() ?? (urgent ? undefined : member.stateProblem());
     if (notRunning !== undefined) return this.refuse(notRunning.code, textOf(notRunning));
-    if (member.diskHealth.isStalled) return this.refuse('E_NO_LEADER', stalledAdvice);
+    const { refusal } = member.diskHealth;
+    if (refusal !== undefined) return this.refuse('E_NO_LEADER', refusal);
     if (bytes > limits.commandBytes)
       return this.refuse('E_TOO_LARGE', `the command has ${bytes} bytes, but the limit is ${limits.commandBytes}. Split it.`);
     // A leader asks later, when the state machine can tell it what the command does.

@@ -1,5 +1,6 @@
-import type { MemberId } from '@quorate/interface';
+import type { Failure, MemberId } from '@quorate/interface';
 import { hasFixedLeader, hasQuorum } from '@quorate/interface/internal';
+import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { isChanging } from '../membership/steps.ts';
 
@@ -18,9 +19,16 @@ const queueWarningEveryMs = 60_000;
 /** The reason with which a member closes and refuses links while its disk is stalled. */
 export const stalledReason = 'E_DISK_STALLED: the disk of the refusing end does not complete writes. Check that disk.';
 /** The text with which it refuses calls. Their code is `E_NO_LEADER`, at which all clients turn to another member. */
-export const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
+const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
+const missingAdvice = 'the journal of this member was deleted or moved, so it follows no leader. Ask another member.';
+const missingRemedy =
+  'Move the directory back if it still exists. Otherwise, unless other members still serve, take a backup with the consistency "local" before this process ends, because its memory may hold the last copy.';
 
-type Target = Pick<DiskHealth<unknown>, 'report' | 'rank'> & { slowUntilMs?: number; queueWarningAtMs?: number };
+type Target = Pick<DiskHealth<unknown>, 'report' | 'rank'> & {
+  slowUntilMs?: number;
+  queueWarningAtMs?: number;
+  readonly lacksJournal?: boolean;
+};
 
 /** What the verdicts need from the rest of the member. */
 export interface DiskPeers {
@@ -39,6 +47,8 @@ export interface DiskPeers {
 export class DiskHealth<M> {
   /** True while this member must close its links and refuse calls. */
   isStalled = false;
+  /** True while the journal is deleted or moved. On a node, only the directory's replica has the storage that tells. */
+  lacksJournal = false;
   readonly checkMs: number;
   /** The time until which the disk counts as slow. On a node, the directory's replica keeps it for all groups. */
   slowUntilMs: number = Number.NEGATIVE_INFINITY;
@@ -52,6 +62,9 @@ export class DiskHealth<M> {
   private readonly witnesses = new Set<object>();
   /** The witness of `noteOverflow`. */
   private readonly overflow = {};
+  /** The witness of `watchFiles`. */
+  private readonly files = {};
+  private stopWatching: (() => void) | undefined;
   private journalTarget: Target = this;
   private engineTarget: Target = this;
 
@@ -78,6 +91,28 @@ export class DiskHealth<M> {
   /** True while this member declines leadership, because its disk has recently fallen behind. */
   get isSlow(): boolean {
     return this.member.now() < (this.journalTarget.slowUntilMs ?? Number.NEGATIVE_INFINITY);
+  }
+
+  /**
+   * The reason for refusing a call, if there is one. Writes to a deleted journal do not hang, so the other replicas of a node refuse them
+   * too, which stops their leader tasks.
+   */
+  get refusal(): string | undefined {
+    if (this.journalTarget.lacksJournal === true) return missingAdvice;
+    return this.isStalled ? stalledAdvice : undefined;
+  }
+
+  /** Withdraws the member while a restart would not find its journal. Called once the member runs. */
+  watchFiles(): void {
+    const { member } = this;
+    const note = (problem: Failure | undefined): void => {
+      if (problem !== undefined && problem.code !== 'E_DISK_MISSING') throw new MemberStop(problem);
+      this.lacksJournal = problem !== undefined;
+      if (problem === undefined) member.log('info', 'the journal is back in its place');
+      else member.log('error', `E_DISK_STALLED: ${problem.text}. Calls are refused and links are closed. ${missingRemedy}`);
+      this.setStalled(this.files, this.lacksJournal);
+    };
+    this.stopWatching = member.options.storage.watchFiles?.((problem) => member.post(() => note(problem)));
   }
 
   /** Withdraws the node while more entries wait for its disk than it may keep in memory. */
@@ -159,6 +194,8 @@ export class DiskHealth<M> {
 
   /** Called when the member ends. */
   end(): void {
+    this.stopWatching?.();
+    this.stopWatching = undefined;
     for (const witness of this.causes.keys()) this.note(witness, undefined);
   }
 
@@ -171,16 +208,22 @@ export class DiskHealth<M> {
   }
 
   report(witness: object, isStalled: boolean, cause = 'the disk completes no writes'): void {
-    const { member, witnesses } = this;
-    if (isStalled) witnesses.add(witness);
-    else witnesses.delete(witness);
-    if (this.isStalled === witnesses.size > 0) return;
-    this.isStalled = isStalled;
-    if (!member.alive) return;
-    member.request();
+    const { member } = this;
+    if (!this.setStalled(witness, isStalled)) return;
     if (!isStalled) return member.log('info', 'the disk completes writes again');
     const text = `E_DISK_STALLED: ${cause}. Calls are refused and links are closed until it returns. Check the disk.`;
     return member.log('warn', text);
+  }
+
+  /** Returns true if this makes a running member withdraw or return. */
+  private setStalled(witness: object, isStalled: boolean): boolean {
+    const { member, witnesses } = this;
+    if (isStalled) witnesses.add(witness);
+    else witnesses.delete(witness);
+    if (this.isStalled === witnesses.size > 0) return false;
+    this.isStalled = isStalled;
+    if (member.alive) member.request();
+    return member.alive;
   }
 
   private targetOf(witness: object): Target {

@@ -2,7 +2,6 @@ import { ConsensusError } from '@quorate/interface';
 import type { Index, ReadChoice, ReadLevel, ReadMethod, ReadReport, ReadResult } from '@quorate/interface';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Ending } from '../components.ts';
-import { stalledAdvice } from '../disk-health/disk-health.ts';
 import type { Links } from '../peers/links.ts';
 import type { AnswerStream } from './answer-stream.ts';
 import { StreamedAnswers } from './streamed-answers.ts';
@@ -138,7 +137,8 @@ export class Reads<M> {
       this.answerSoon(query, level);
       return;
     }
-    if (member.diskHealth.isStalled) return this.fail(query, member.error('E_NO_LEADER', stalledAdvice, 'not-applied'));
+    const { refusal } = member.diskHealth;
+    if (refusal !== undefined) return this.fail(query, member.error('E_NO_LEADER', refusal, 'not-applied'));
     if (this.unserved >= member.options.limits.pendingReads || member.share?.reads.take(1) === false) {
       member.counters.overloaded += 1;
       this.fail(

@@ -62,6 +62,8 @@ export class DamageRepair<M> {
   private attempt(damage: Failure): void {
     const { member, apply, proposals, snapshots } = this.parts;
     if (this.isBusy || member.state !== 'running') return;
+    // A withdrawn member can write no snapshot, and must not give up its state for that.
+    if (member.diskHealth.refusal !== undefined) return;
     // Stopping discards the state in memory, which only helps if others have it.
     const hasOthers = member.leader !== undefined && member.roster.config.voters.some((id) => id !== member.options.self);
     if (this.failedSnapshots >= maxFailedSnapshots && hasOthers) throw new MemberStop(damage);

@@ -19,6 +19,9 @@ interface Chunk {
   readonly checksum: number | undefined;
 }
 
+const rereadMs = 1000;
+const readsUntilProof = 4;
+
 /** Where a snapshot comes from, and the checkpoints of a state on disk. */
 interface RestoreSetting<M> {
   readonly origin: 'stored' | 'received';
@@ -71,16 +74,24 @@ export class SnapshotRestore<M> {
     this.over = true;
   }
 
-  private read(): void {
+  private read(failedReads = 0): void {
     const { member, meta } = this;
     member.options.storage.snapshots.read(meta.id, this.doneBytes, readBytes, (bytes, checksum) =>
       member.post(() => {
         if (this.over) return;
-        if (isFailure(bytes)) throw new MemberStop(bytes);
+        if (isFailure(bytes)) return this.readLater(bytes, failedReads + 1);
         this.ahead = { bytes, checksum };
         if (this.chunk.length === 0) this.takeNext();
       }),
     );
+  }
+
+  /** A running member must outlive the loss of its whole directory, which the storage takes a few seconds to prove. */
+  private readLater(problem: Failure, failedReads: number): void {
+    const { member } = this;
+    const mayReturn = failedReads <= readsUntilProof || member.diskHealth.refusal !== undefined;
+    if (problem.code !== 'E_DISK_MISSING' || this.setting.origin === 'stored' || !mayReturn) throw new MemberStop(problem);
+    member.options.host.at(member.now() + rereadMs, () => member.post(() => void (this.over || this.read(failedReads))));
   }
 
   private takeNext(): void {

@@ -33,6 +33,8 @@ export interface BatchSource<State extends ChainState, Encoded extends PhysicalB
   apply(encoded: Encoded, location: BatchLocation): void;
   /** Reports the batch as durable. It may flush or close the log. */
   acknowledge(): void;
+  /** Called when a batch begins to wait for missing files, which may never return. */
+  postponed?(): void;
   /** Called once if a write or sync fails. Nothing is written afterwards. */
   fail(failed: Failure): void;
 }
@@ -44,6 +46,8 @@ type Phase = 'new' | 'opening' | 'read-only' | 'idle' | 'writing' | 'failed' | '
 export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch> {
   readonly #context: JournalContext;
   readonly #source: BatchSource<State, Encoded>;
+  /** True while the batch that is being written waits for missing files. */
+  isPostponed = false;
   #phase: Phase = 'new';
   #state: State;
   /** The segments that hold batches, oldest first. The last one is being written to. The list is empty before the first batch. */
@@ -71,6 +75,7 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     this.#context = context;
     this.#source = source;
     this.#state = source.createState();
+    if (context.presence !== undefined) context.presence.segments = () => (this.#phase === 'closed' ? [] : this.#segments);
   }
 
   get phase(): Phase {
@@ -254,6 +259,11 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     const location = { generation, sequence: sequence + 1, chain, offset: used, segmentBytes: segment.bytes };
     const encoded = this.#source.encode(location);
     this.#inFlight = { encoded, location };
+    this.#send(encoded, segment);
+  }
+
+  #send(encoded: Encoded, segment: Segment): void {
+    const { used } = segment;
     this.#chunks = encoded.chunks;
     this.#writeOffset = used;
     // The sync time is measured from here, because a write that bypasses the page cache already waits for the device.
@@ -317,7 +327,16 @@ export class SegmentLog<State extends ChainState, Encoded extends PhysicalBatch>
     if (active.used * 4 > active.bytes) allocator.prepare();
   }
 
+  /** Repeats the step that has found the directory missing: the wait for a segment, or a whole write for which the lease was not renewed. */
+  readonly #resume = (): void => {
+    this.isPostponed = false;
+    if (this.#inFlight === undefined) this.#rotate();
+    else this.#send(this.#inFlight.encoded, this.#active());
+  };
+
   #fail(failed: Failure): void {
+    this.isPostponed = this.#context.presence?.postpone(failed, this.#resume) === true;
+    if (this.isPostponed) return this.#source.postponed?.();
     this.#phase = 'failed';
     const text = `the journal cannot be written: ${failed.text}`;
     this.#failure = failure(failed.code, text, failed.exit);

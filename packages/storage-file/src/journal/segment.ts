@@ -1,5 +1,6 @@
 import type { Disk, Failure, Host } from '@quorate/interface';
 import type { JournalOwner } from '../format/batch-format.ts';
+import type { JournalPresence } from '../presence/journal-presence.ts';
 import type { Inventory } from '../recovery/inventory.ts';
 
 /** One file of the journal, open for reading and writing. */
@@ -23,6 +24,8 @@ export interface Segment {
 export interface JournalContext {
   /** @internal Compares the journal with the rest of its data directory. */
   readonly inventory?: Inventory | undefined;
+  /** @internal Notices that the journal was deleted or moved. */
+  readonly presence?: JournalPresence | undefined;
   /** @internal The ending of the names of new snapshot files. */
   readonly snapshotSuffix?: string | undefined;
   /** @internal Is told when a reader cannot read a file. */

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { pageBytes } from '../format/batch-format.ts';
-import { alignedBuffer } from './aligned-buffer.ts';
+import { alignedBuffer } from './memory/aligned-buffer.ts';
 
 /** The size of the largest direct write: the largest merged batch plus the partial pages around it. */
 const bufferBytes = 1_048_576 + 4 * pageBytes;

@@ -23,6 +23,8 @@ export class DirectoryNames {
   // Node's recursive mkdir loops for ever if a parent exists but the system reports ENOENT, as in /proc. This version tries each
   // level only once.
   make(directory: string, done: Done): void {
+    // A directory that is in use and has been moved must not be created anew, or it could not be moved back.
+    if (this.#isLocked(directory)) return fs.access(directory, done);
     fs.mkdir(directory, { mode: 0o700 }, (error) => {
       if (!error || error.code === 'EEXIST') return done(null);
       const parent = path.dirname(directory);

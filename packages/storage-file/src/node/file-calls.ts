@@ -10,6 +10,7 @@ export interface FileCall {
     | 'close'
     | 'read'
     | 'writev'
+    | 'stat'
     | 'fstat'
     | 'ftruncate'
     | 'fdatasync'

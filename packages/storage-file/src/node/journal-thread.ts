@@ -1,9 +1,9 @@
 import { Worker } from 'node:worker_threads';
 import { at, isBytes } from '@quorate/interface';
-import { alignedBuffer } from './aligned-buffer.ts';
+import { alignedBuffer } from './memory/aligned-buffer.ts';
 import type { CallReport, FileCall, FileCalls, Finished } from './file-calls.ts';
 import { journalThreadSource } from './journal-thread-source.ts';
-import { hasRoomForThreads } from './room-for-threads.ts';
+import { hasRoomForThreads } from './memory/room-for-threads.ts';
 import { createWriteSlot, holdsWrite, wake } from './write-slot.ts';
 import type { WriteSlot } from './write-slot.ts';
 

@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure } from '@quorate/interface';
@@ -73,7 +74,13 @@ export function openLease(file: string, holder: LockHolder, options: LeaseOption
   const renew = async (): Promise<Failure | undefined> => {
     const beganAt = now();
     try {
-      isLost ||= !(await writeRenewal(file, { ...holder, renewals: ++renewals }, options));
+      const outcome = isLost ? 'taken' : await writeRenewal(file, { ...holder, renewals: ++renewals }, options);
+      if (outcome !== 'renewed') renewedAt = expired;
+      // Nobody has taken a directory that is gone as a whole, and its lock may return with it. The pause lets a deletion in progress end.
+      if (outcome === 'missing') await pause(renewEveryMs / 4);
+      if (outcome === 'missing' && (!fs.existsSync(path.dirname(file)) || fs.existsSync(file)))
+        return diskFailure('renew', file, { code: 'ENOENT', message: 'the directory is missing' });
+      isLost = outcome !== 'renewed';
     } catch (error) {
       return diskFailure('renew', file, error as NodeJS.ErrnoException);
     } finally {
@@ -99,6 +106,8 @@ interface Moment {
   readonly wallMs: number;
 }
 
+const expired: Moment = { monotonicMs: Number.NEGATIVE_INFINITY, wallMs: Number.NEGATIVE_INFINITY };
+
 function now(): Moment {
   return { monotonicMs: performance.now(), wallMs: Date.now() };
 }
@@ -111,11 +120,8 @@ function msSince({ monotonicMs, wallMs }: Moment): number {
   return Math.max(performance.now() - monotonicMs, Date.now() - wallMs);
 }
 
-/**
- * Overwrites the renewal count in place, so that no process reads a partial line. Returns false if the file is gone or names
- * another holder.
- */
-async function writeRenewal(file: string, holder: LockHolder, options: LeaseOptions): Promise<boolean> {
+/** Overwrites the renewal count in place, so that no process reads a partial line. The lock is `taken` if it names another holder. */
+async function writeRenewal(file: string, holder: LockHolder, options: LeaseOptions): Promise<'renewed' | 'missing' | 'taken'> {
   const { descriptors } = options;
   const place = options.calls?.() ?? inPool;
   // A directory with a lease is usually remote, so no step of a renewal may block the event loop.
@@ -130,13 +136,13 @@ async function writeRenewal(file: string, holder: LockHolder, options: LeaseOpti
       else reject(error);
     });
   });
-  if (descriptor === undefined) return false;
+  if (descriptor === undefined) return 'missing';
   try {
     const buffer = Buffer.alloc(lineBytes);
     const bytesRead = await run({ name: 'read', args: [descriptor, buffer, 0, lineBytes, 0] });
-    if (decodeHolder(buffer.toString('utf8', 0, bytesRead)).socketDir !== holder.socketDir) return false;
+    if (decodeHolder(buffer.toString('utf8', 0, bytesRead)).socketDir !== holder.socketDir) return 'taken';
     await run({ name: 'writev', args: [descriptor, [Buffer.from(encodeHolder(holder))], 0] });
-    return true;
+    return 'renewed';
   } finally {
     descriptors.close(calls, descriptor);
   }

@@ -5,13 +5,14 @@ import { invariant, isFailure } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
 import { HeldFileRetries, mayBeHeld } from '@quorate/interface/internal';
 import { absolutePath } from './absolute-path.ts';
+import { checkName } from './check-name.ts';
 import { CpuWait } from './cpu-wait.ts';
 import { DescriptorReserve } from './descriptor-reserve.ts';
 import { DirectFile, readDirect } from './direct-file.ts';
-import { DirectoryCalls } from './directory-calls.ts';
+import { DirectoryCalls } from './directories/directory-calls.ts';
+import { LockedDirectories } from './directories/locked-directories.ts';
 import { DirectoryNames } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
-import type { DirectoryLock } from './directory-lock.ts';
 import { deniedAccess, diskFailure } from './disk-failures.ts';
 import { hasSyncLimits, resolveSyncLimits, warnOfUnknown } from './disk-options.ts';
 import { inPool, writeInline } from './file-calls.ts';
@@ -65,9 +66,7 @@ class NodeDisk implements Disk {
   readonly crc32: Crc32;
   readonly #gauge: SyncGauge;
   readonly #files = new Map<number, OpenFile>();
-  readonly #locks = new Map<string, DirectoryLock>();
-  /** By the name of the lock, so that a directory that hangs holds up no other. */
-  readonly #priorities = new Map<string, DirectoryCalls>();
+  readonly #directories = new LockedDirectories();
   readonly #newPriority: () => DirectoryCalls;
   readonly #descriptors = new DescriptorReserve();
   readonly #cpuWait = new CpuWait();
@@ -80,7 +79,7 @@ class NodeDisk implements Disk {
     this.crc32 = crc32;
     this.#gauge = createSyncGauge(limits, () => this.#cpuWait.sinceMarkMs(performance.now()), share);
     this.#newPriority = () => new DirectoryCalls(this.#gauge, limits.stallMs, report);
-    this.#names = new DirectoryNames(this.#descriptors, report, (name) => this.#locks.has(`${name}/lock`));
+    this.#names = new DirectoryNames(this.#descriptors, report, (name) => this.#directories.locks.has(`${name}/lock`));
   }
 
   get syncMode(): SyncMode {
@@ -88,26 +87,29 @@ class NodeDisk implements Disk {
   }
 
   prioritize(folder: string): void {
-    for (const [lock, calls] of this.#priorities) if (`${folder}/`.startsWith(`${folderOf(lock)}/`)) calls.folders.add(folder);
+    this.#directories.prioritize(folder);
   }
 
   isQueued(folder: string): boolean {
-    return this.#priorityOf(folder)?.isQueued === true;
+    return this.#directories.callsIn(folder)?.isQueued === true;
   }
 
   open(name: string, mode: 'read' | 'write' | 'create', done: (file: number | Failure) => void, isUnneeded = false): void {
     const denied = deniedAccess('open', name, mode === 'read' ? 'fs.read' : 'fs.write');
     if (denied !== undefined) return done(denied);
     const flags = mode === 'read' ? 'r' : mode === 'write' ? 'r+' : 'wx+';
-    const lease = this.#lockOf(name)?.lease;
+    const lease = this.#directories.lockOf(name)?.lease;
     // The scrub opens files only to read them. On Windows its open file would keep a writer from replacing that file.
     const isBackground = isUnneeded || (mode === 'read' && process.platform !== 'win32');
     const open = (settle: (file: number | Failure, isHeld?: boolean) => void): void =>
-      this.#descriptors.open(this.#callsFor({ path: name, isBackground }), name, flags, (error, fd) => {
+      this.#descriptors.open(this.#directories.callsFor({ path: name, isBackground }), name, flags, (error, fd) => {
         if (error) return settle(diskFailure('open', name, error), mayBeHeld(error, process.platform));
-        const { size } = fs.fstatSync(fd);
+        const { size, nlink } = fs.fstatSync(fd);
         const file = this.#nextFile++;
-        this.#files.set(file, openFile({ fd, path: name, lease, isBackground, bytes: size, grown: mode === 'create' }));
+        this.#files.set(
+          file,
+          openFile({ fd, path: name, lease, isBackground, hadLinks: nlink > 0, bytes: size, grown: mode === 'create' }),
+        );
         settle(file);
       });
     this.#retries.run([name], mode === 'create' ? (settle) => whileValid(lease, () => open(settle), settle) : open, done);
@@ -152,7 +154,7 @@ class NodeDisk implements Disk {
     if (isInline) return writeInline(bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes, finish);
     const args = [bypass?.fd ?? open.fd, pages ?? chunks, offset - headBytes];
     const thenSync = syncFollows ? open.fd : undefined;
-    this.#callsFor(open, syncFollows).run({ name: 'writev', args, isLong: bytes > smallBytes, thenSync }, finish);
+    this.#directories.callsFor(open, syncFollows).run({ name: 'writev', args, isLong: bytes > smallBytes, thenSync }, finish);
   }
 
   bypassCache(file: number, isWanted: boolean): void {
@@ -176,9 +178,9 @@ class NodeDisk implements Disk {
     let held = 0;
     const isLong = bytes > smallBytes;
     const next = (): void =>
-      this.#callsFor(open).run<number>(
-        { name: 'read', args: [open.fd, buffer, held, bytes - held, offset + held], isLong },
-        (error, count) => {
+      this.#directories
+        .callsFor(open)
+        .run<number>({ name: 'read', args: [open.fd, buffer, held, bytes - held, offset + held], isLong }, (error, count) => {
           if (!error && count > 0 && held + count < bytes) {
             held += count;
             return next();
@@ -187,8 +189,7 @@ class NodeDisk implements Disk {
           if (error) return done(diskFailure('read', open.path, error));
           held += count;
           done(held === bytes ? buffer : buffer.subarray(0, held));
-        },
-      );
+        });
     next();
   }
 
@@ -230,16 +231,18 @@ class NodeDisk implements Disk {
       return finish(null);
     }
     open.pending++;
-    this.#callsFor(open).run({ name: 'fdatasync', args: [open.fd], isLong: bytes > smallBytes }, (error, _, report) => {
-      this.#settle(open);
-      finish(error, report && writingMs + report.diskMs);
-    });
+    this.#directories
+      .callsFor(open)
+      .run({ name: 'fdatasync', args: [open.fd], isLong: bytes > smallBytes }, (error, _, report) => {
+        this.#settle(open);
+        finish(error, report && writingMs + report.diskMs);
+      });
   }
 
   syncDirectory(name: string, done: Done): void {
     const denied = deniedAccess('sync', name, 'fs.read');
     if (denied !== undefined) return done(denied);
-    this.#names.sync(this.#priorityOf(name)?.others ?? inPool, name, (error) =>
+    this.#names.sync(this.#directories.callsIn(name)?.others ?? inPool, name, (error) =>
       done(error ? diskFailure(error.syscall ?? 'fsync', name, error) : undefined),
     );
   }
@@ -254,19 +257,31 @@ class NodeDisk implements Disk {
       done(failed);
     };
     const truncate = (): void =>
-      this.#callsFor(open).run({ name: 'ftruncate', args: [open.fd, bytes] }, (error) =>
-        finish(error ? diskFailure('truncate', open.path, error) : undefined),
-      );
+      this.#directories
+        .callsFor(open)
+        .run({ name: 'ftruncate', args: [open.fd, bytes] }, (error) =>
+          finish(error ? diskFailure('truncate', open.path, error) : undefined),
+        );
     whileValid(open.lease, truncate, finish);
   }
 
   size(file: number, done: (bytes: number | Failure) => void): void {
     const open = this.#file(file);
     open.pending++;
-    this.#callsFor(open).run<{ size: number }>({ name: 'fstat', args: [open.fd] }, (error, stats) => {
+    this.#directories.callsFor(open).run<{ size: number }>({ name: 'fstat', args: [open.fd] }, (error, stats) => {
       this.#settle(open);
       done(error ? diskFailure('stat', open.path, error) : stats.size);
     });
+  }
+
+  checkName(file: number, done: (isSame: boolean | Failure) => void): void {
+    const open = this.#file(file);
+    open.pending++;
+    const finish = (result: boolean | Failure): void => {
+      this.#settle(open);
+      done(result);
+    };
+    whileValid(open.lease, () => checkName(this.#directories.callsFor(open), open, finish), finish);
   }
 
   close(file: number): void {
@@ -275,7 +290,7 @@ class NodeDisk implements Disk {
     this.bypassCache(file, false);
     this.#files.delete(file);
     open.closing = true;
-    if (open.pending === 0) this.#descriptors.close(this.#callsFor(open), open.fd);
+    if (open.pending === 0) this.#descriptors.close(this.#directories.callsFor(open), open.fd);
   }
 
   rename(from: string, to: string, done: Done): void {
@@ -306,7 +321,7 @@ class NodeDisk implements Disk {
   list(name: string, done: (names: readonly string[] | Failure) => void): void {
     const denied = deniedAccess('list', name, 'fs.read');
     if (denied !== undefined) return done(denied);
-    this.#descriptors.list(this.#priorityOf(name)?.others ?? inPool, name, (error, names) =>
+    this.#descriptors.list(this.#directories.callsIn(name)?.others ?? inPool, name, (error, names) =>
       done(error ? diskFailure('list', name, error) : names),
     );
   }
@@ -315,7 +330,7 @@ class NodeDisk implements Disk {
     const denied = deniedAccess('create directory', name, 'fs.write') ?? deniedAccess('stat', name, 'fs.read');
     if (denied !== undefined) return done(denied);
     // A folder that is in use exists.
-    if (this.#priorityOf(name) !== undefined) return done();
+    if (this.#directories.callsIn(name) !== undefined) return done();
     this.#names.make(name, (error) => {
       if (error) return done(diskFailure('create directory', name, error));
       fs.stat(name, (statError, stats) => {
@@ -339,7 +354,7 @@ class NodeDisk implements Disk {
   }
 
   unlock(name: string, done: Done): void {
-    const lock = this.#locks.get(name);
+    const lock = this.#directories.locks.get(name);
     const guarded = <Result>(call: () => Result): Result | Failure => {
       try {
         return call();
@@ -348,12 +363,12 @@ class NodeDisk implements Disk {
       }
     };
     const release = (): void => {
-      this.#locks.delete(name);
-      if (this.#locks.size === 0) for (const held of [this.#descriptors, this.#cpuWait]) held.end();
+      this.#directories.locks.delete(name);
+      if (this.#directories.locks.size === 0) for (const held of [this.#descriptors, this.#cpuWait]) held.end();
       const result = guarded(() => lock?.release());
       done(isFailure(result) ? result : undefined);
     };
-    const calls = this.#priorities.get(name);
+    const calls = this.#directories.calls.get(name);
     // The socket stays open between the attempts, so that no other process takes the lock file over. `release` reports any other error.
     const removeFile = (): void =>
       this.#retries.run(
@@ -361,7 +376,7 @@ class NodeDisk implements Disk {
         (settle) => settle(undefined, guarded(() => lock?.removeFile()) === false),
         release,
       );
-    this.#priorities.delete(name);
+    this.#directories.calls.delete(name);
     if (calls === undefined) removeFile();
     else calls.end(removeFile);
   }
@@ -369,46 +384,28 @@ class NodeDisk implements Disk {
   /** Changes a name. Each attempt checks the lease, because another process may take the directory while a file is held. */
   #change(operation: string, paths: readonly [string, ...string[]], call: FileCall['name'], done: Done): void {
     const [name] = paths;
-    const lease = this.#lockOf(name)?.lease;
+    const lease = this.#directories.lockOf(name)?.lease;
     const attempt = (settle: (failed?: Failure, isHeld?: boolean) => void): void => {
       const finish: fs.NoParamCallback = (error) =>
         settle(error ? diskFailure(operation, paths.join(' to '), error) : undefined, mayBeHeld(error, process.platform));
-      whileValid(lease, () => this.#callsFor({ path: name }).run({ name: call, args: paths }, finish), settle);
+      whileValid(lease, () => this.#directories.callsFor({ path: name }).run({ name: call, args: paths }, finish), settle);
     };
     this.#retries.run(paths, attempt, done);
   }
 
   async #lock(name: string): Promise<Failure | undefined> {
     try {
-      const calls = (): FileCalls => this.#callsFor({ path: name });
+      const calls = (): FileCalls => this.#directories.callsFor({ path: name });
       const lock = await lockDirectory(name, { limits: defaultLeaseLimits, descriptors: this.#descriptors, calls });
       if (isFailure(lock)) return lock;
-      this.#locks.set(name, lock);
-      this.#priorities.set(name, this.#newPriority());
+      this.#directories.locks.set(name, lock);
+      this.#directories.calls.set(name, this.#newPriority());
       this.#descriptors.begin();
       this.#cpuWait.begin();
       return undefined;
     } catch (error) {
       return diskFailure('lock', name, error as NodeJS.ErrnoException);
     }
-  }
-
-  #lockOf(name: string): DirectoryLock | undefined {
-    for (const [file, lock] of this.#locks) if (name.startsWith(file.slice(0, file.lastIndexOf('/') + 1))) return lock;
-    return undefined;
-  }
-
-  #priorityOf(folder: string): DirectoryCalls | undefined {
-    for (const calls of this.#priorities.values()) if (calls.folders.has(folder)) return calls;
-    return undefined;
-  }
-
-  #callsFor(
-    { path, isBackground = false }: { readonly path: string; readonly isBackground?: boolean },
-    isBatch = false,
-  ): FileCalls {
-    const calls = isBackground ? undefined : this.#priorityOf(folderOf(path));
-    return (isBatch ? calls?.batches : calls?.others) ?? inPool;
   }
 
   #file(file: number): OpenFile {
@@ -419,10 +416,6 @@ class NodeDisk implements Disk {
 
   #settle(open: OpenFile): void {
     open.pending--;
-    if (open.closing && open.pending === 0) this.#descriptors.close(this.#callsFor(open), open.fd);
+    if (open.closing && open.pending === 0) this.#descriptors.close(this.#directories.callsFor(open), open.fd);
   }
-}
-
-function folderOf(path: string): string {
-  return path.slice(0, path.lastIndexOf('/'));
 }

@@ -13,6 +13,8 @@ export interface OpenFile {
   readonly lease: Lease | undefined;
   /** True if no write of the member depends on this file, whatever its folder. */
   readonly isBackground: boolean;
+  /** False on a file system that gives every file the link count 0, where that count proves no deletion. */
+  readonly hadLinks: boolean;
   /** The number of calls in flight: the descriptor is closed after the last of them. */
   pending: number;
   closing: boolean;
@@ -30,7 +32,9 @@ export interface OpenFile {
 }
 
 /** Returns the record of a file that has just been opened. */
-export function openFile(given: Pick<OpenFile, 'fd' | 'path' | 'lease' | 'isBackground' | 'bytes' | 'grown'>): OpenFile {
+export function openFile(
+  given: Pick<OpenFile, 'fd' | 'path' | 'lease' | 'isBackground' | 'hadLinks' | 'bytes' | 'grown'>,
+): OpenFile {
   return {
     pending: 0,
     closing: false,

@@ -125,7 +125,9 @@ export class DiskReserve {
       }
       this.#fillAtMs = host.monotonicMs() + checkEveryMs;
       if (failed?.code === 'E_DISK_FULL') this.#isExhausted = true;
-      else if (failed !== undefined) report(`the reserve for a full disk could not be written: ${failed.text}`);
+      // A missing directory is reported once, by the check of the journal.
+      else if (failed !== undefined && failed.code !== 'E_DISK_MISSING')
+        report(`the reserve for a full disk could not be written: ${failed.text}`);
     });
   }
 

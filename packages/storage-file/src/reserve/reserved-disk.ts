@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { Disk, Failure } from '@quorate/interface';
+import { wrapDisk } from '../io/wrap-disk.ts';
 import type { FileStorageOptions } from '../options.ts';
 import type { DiskReserve } from './disk-reserve.ts';
 
@@ -28,8 +29,7 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
     });
   // A file that was closed while its write waited must not be written to.
   const open = new Set<number>();
-  const reserved: Omit<Disk, 'syncMode'> = {
-    crc32: disk.crc32,
+  return wrapDisk(disk, {
     open: (path, mode, done, isBackground) =>
       repeat<number | Failure>(
         (next) => disk.open(path, mode, next, isBackground),
@@ -53,23 +53,5 @@ export function reservedDisk(options: Required<FileStorageOptions>, reserve: Dis
     rename: (from, to, done) => repeat<Failure | undefined>((next) => disk.rename(from, to, next), done),
     makeDirectory: (path, done) => repeat<Failure | undefined>((next) => disk.makeDirectory(path, next), done),
     lock: (path, done) => repeat<Failure | undefined>((next) => disk.lock(path, next), done),
-    read: (file, offset, bytes, done) => disk.read(file, offset, bytes, done),
-    sync: (file, done) => disk.sync(file, done),
-    syncDirectory: (path, done) => disk.syncDirectory(path, done),
-    truncate: (file, bytes, done) => disk.truncate(file, bytes, done),
-    size: (file, done) => disk.size(file, done),
-    remove: (path, done) => disk.remove(path, done),
-    list: (path, done) => disk.list(path, done),
-    unlock: (path, done) => disk.unlock(path, done),
-    ...(disk.freeBytes && { freeBytes: disk.freeBytes.bind(disk) }),
-    ...(disk.absolutePath && { absolutePath: disk.absolutePath.bind(disk) }),
-    ...(disk.prioritize && { prioritize: disk.prioritize.bind(disk) }),
-    ...(disk.isQueued && { isQueued: disk.isQueued.bind(disk) }),
-    ...(disk.bypassCache && { bypassCache: disk.bypassCache.bind(disk) }),
-    ...(disk.readInto && { readInto: disk.readInto.bind(disk) }),
-    ...(disk.readUncached && { readUncached: disk.readUncached.bind(disk) }),
-    ...(disk.removeDirectory && { removeDirectory: disk.removeDirectory.bind(disk) }),
-  };
-  // V8 stores an object literal with a getter as a hash table, which would slow every call.
-  return Object.defineProperty(reserved, 'syncMode', { enumerable: true, get: () => disk.syncMode }) as Disk;
+  });
 }

@@ -37,7 +37,7 @@ export class ReplicaJournal implements Journal, Appender {
       if (isFailure(result)) this.shared.detach(this.replica);
       this.#phase = isFailure(result) ? 'closed' : 'open';
       done(result);
-      this.#finishClosing();
+      this.finishClosing();
     });
   }
 
@@ -71,7 +71,7 @@ export class ReplicaJournal implements Journal, Appender {
   close(done: Done): void {
     this.#closing.push(done);
     this.flush();
-    this.#finishClosing();
+    this.finishClosing();
   }
 
   count(): void {
@@ -82,13 +82,13 @@ export class ReplicaJournal implements Journal, Appender {
     if (this.#reportedWrite === this.#durableWrite) return;
     this.#reportedWrite = this.#durableWrite;
     this.onDurable(this.#durableWrite);
-    this.#finishClosing();
+    this.finishClosing();
   }
 
   fail(failed: Failure): void {
     this.#failure = failed;
     if (this.#phase === 'open') this.onFailure(failed);
-    this.#finishClosing();
+    this.finishClosing();
   }
 
   protected recover(done: (result: Recovered | Failure) => void): void {
@@ -100,8 +100,10 @@ export class ReplicaJournal implements Journal, Appender {
     return this.#reportedWrite < this.#lastWrite && this.#failure === undefined;
   }
 
-  #finishClosing(): void {
-    if (this.#closing.length === 0 || this.#phase === 'opening' || this.#isWriting()) return;
+  finishClosing(): void {
+    if (this.#closing.length === 0 || this.#phase === 'opening') return;
+    // A node closes its storage after its replicas, so they must not wait for files that may never return.
+    if (this.#isWriting() && !this.shared.isPostponed) return;
     if (this.#phase === 'open') this.shared.detach(this.replica);
     this.#phase = 'closed';
     for (const done of this.#closing.splice(0)) done(this.#failure);

@@ -37,6 +37,8 @@ export interface Appender {
   /** Reports the batches that were counted. */
   acknowledge(): void;
   fail(failed: Failure): void;
+  /** Completes a `close` that has nothing more to wait for. */
+  finishClosing(): void;
   readonly onDamage: Journal['onDamage'];
 }
 
@@ -82,6 +84,7 @@ export class SharedJournal {
       encode: (location) => this.#currentDraft().encode(encoder, location),
       apply: (encoded, location) => this.#apply(encoded, location),
       acknowledge: () => this.#acknowledge(),
+      postponed: () => this.#appenders.forEach((appender) => appender.finishClosing()),
       fail: (failed) => this.#fail(failed),
     });
     this.relocator = new Relocator(context, this.#log);
@@ -89,6 +92,11 @@ export class SharedJournal {
 
   get state(): SharedState {
     return this.#log.state;
+  }
+
+  /** True while all writes wait for missing files. */
+  get isPostponed(): boolean {
+    return this.#log.isPostponed;
   }
 
   get crc32(): Crc32 {

@@ -124,7 +124,7 @@ describe("the journal's thread", () => {
     expect(threads).toEqual([]);
     await append(600_000);
     await expect.poll(() => threads).toMatchObject([{ keepsAlive: false }]);
-    const ref = vi.spyOn(threads[0], 'ref');
+    const ref = vi.spyOn(batchThread(threads), 'ref');
     await append(600_000);
     expect(ref).toHaveBeenCalled();
     await close();
@@ -176,15 +176,15 @@ describe("the journal's thread", () => {
   it('writes batches while the next segment and the identity file wait for the disk', async () => {
     const threads = localThreads();
     const { storage, append } = await settled(nodeDisk({ syncLimits: slow }));
-    const other = threads.find((thread) => thread !== batchThread(threads));
+    const other = threads.find((thread) => thread !== batchThread(threads)) ?? expect.fail('there is only one thread');
     const held = vi.spyOn(other, 'postMessage').mockImplementation(() => undefined);
     storage.rememberPeer(8, 'disk-8', () => undefined);
     // A segment is prepared once a quarter of the previous one is used.
     for (const bytes of [20_000, 10, 10]) await append(bytes);
     const jobs = held.mock.calls.map(([job]) => job);
     held.mockRestore();
-    for (const job of jobs) other.postMessage(job);
-    expect(jobs.map(({ args }) => path.basename(args[0]))).toEqual(['identity.tmp', 'fill.tmp']);
+    jobs.forEach(other.postMessage.bind(other));
+    expect(jobs.map((job) => path.basename(String(job?.args?.[0])))).toEqual(['identity.tmp', 'fill.tmp']);
   });
 
   it('leaves the writes and syncs of the reserve to the pool', async () => {

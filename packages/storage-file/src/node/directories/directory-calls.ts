@@ -1,5 +1,5 @@
-import type { SyncGauge } from '../io/sync-mode.ts';
-import { PriorityCalls } from './priority-calls.ts';
+import type { SyncGauge } from '../../io/sync-mode.ts';
+import { PriorityCalls } from '../priority-calls.ts';
 
 /**
  * The two queues for the calls of one data directory. A thread makes one call at a time, so the journal's batches have a queue of their

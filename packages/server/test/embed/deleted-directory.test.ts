@@ -1,0 +1,115 @@
+import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { nodeHost } from '@quorate/host/node';
+import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { refuse } from '../../../../tests/support/refuse-files.ts';
+import { inspectBackup, openMember, openNode } from '../../src/index.ts';
+
+const state = { name: 'counter', initial: { total: 0 }, apply: (counter, _padding: string) => ++counter.total };
+const call = { timeoutMs: 30_000 };
+let root: string;
+let logs: string[];
+const at = (name = 'data'): string => join(root, name);
+beforeEach(() => void ([root, logs] = [mkdtempSync(join(tmpdir(), 'quorate-test-')), []]));
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(root, { recursive: true, maxRetries: 5 });
+});
+
+/** The storage's clock runs twenty times as fast, and so do its checks. */
+function optionsWith(create) {
+  const host = nodeHost();
+  const fast = { ...host, monotonicMs: () => 20 * host.monotonicMs(), at: (ms, run) => host.at(ms / 20, run) };
+  const storage = create({ directory: at(), segmentBytes: 65_536, host: { endOfTurn: setImmediate, ...fast } });
+  const onEvent = ({ type, level, text }) => void (type === 'log' && logs.push(`${level} ${text}`));
+  return { name: 'a', members: { a: 'memory://a' }, transport: 'memory', storage, onEvent };
+}
+
+async function member(more = {}) {
+  const opened = await openMember({ ...optionsWith(fileStorage), state, ...more });
+  return { counter: opened, close: () => opened.close(), backUp: (file) => opened.backup(file, { consistency: 'local' }) };
+}
+
+async function node() {
+  const opened = await openNode({ ...optionsWith(fileSharedStorage), machines: { state } });
+  const counter = await opened.createGroup('counter', { machine: 'state', ...call });
+  const backUp = (file) => opened.backupGroup('counter', file, { consistency: 'local' });
+  return { counter, close: () => opened.close({ timeoutMs: 200 }), backUp };
+}
+
+const logged = (words: RegExp) => expect.poll(() => logs.join('\n')).toMatch(words);
+
+// Windows moves no folder that has open files.
+describe.skipIf(process.platform === 'win32').each([
+  ['a member', member],
+  ['a node', node],
+])('%s', (_, open) => {
+  test('says why it refuses calls while its directory is moved, and has every write after its return and a restart', async () => {
+    const { counter, close } = await open();
+    await counter.execute('', call);
+    renameSync(at(), at('moved'));
+    await logged(/^error E_DISK_STALLED: the journal .*journal was deleted or moved.*Move the directory back/mu);
+    const refusal = { outcome: 'not-applied', message: expect.stringContaining('was deleted or moved') };
+    await expect(counter.execute('', call)).rejects.toMatchObject(refusal);
+    renameSync(at('moved'), at());
+    await logged(/^info the journal is back/mu);
+    expect(await counter.execute('', call)).toBe(2);
+    await close();
+    const again = await open();
+    expect(await again.counter.execute('', call)).toBe(3);
+    await again.close();
+  });
+
+  test('refuses the commands of a leader task', async () => {
+    const { counter, close } = await open();
+    const stop = new AbortController();
+    let running;
+    const tenure = await new Promise((resolve) => {
+      const task = (own) => (resolve(own), new Promise((end) => own.signal.addEventListener('abort', end)));
+      running = counter.whileLeader(task, { signal: stop.signal });
+    });
+    rmSync(at(), { recursive: true, maxRetries: 5 });
+    await logged(/deleted or moved/u);
+    await expect(tenure.execute('', { timeoutMs: 200 })).rejects.toThrow(/./u);
+    stop.abort();
+    await running.catch(() => undefined);
+    await close();
+  });
+
+  test('outlives a deletion for which its journal waits, saves every acknowledged write, and closes', async () => {
+    const { counter, close, backUp } = await open();
+    await counter.execute('', call);
+    rmSync(at(), { recursive: true, maxRetries: 5 });
+    // The second command fits into no segment that exists.
+    const large = () => counter.execute('x'.repeat(40_000), { timeoutMs: 500 }).catch(() => 1);
+    const acknowledged = Math.max(await large(), await large());
+    await logged(/deleted or moved/u);
+    await backUp(at('saved'));
+    expect((await inspectBackup(at('saved'), { state })).state).toEqual({ total: acknowledged });
+    await close();
+    expect(existsSync(at())).toBe(false);
+  });
+
+  test('closes without an error just after its directory was removed', async () => {
+    const { counter, close } = await open();
+    await counter.execute('', call);
+    rmSync(at(), { recursive: true, maxRetries: 5 });
+    await expect(close()).resolves.toBeUndefined();
+    expect(existsSync(at())).toBe(false);
+  });
+});
+
+// Only Linux uses a lease.
+test.runIf(process.platform === 'linux')('a lost lease ends a member that has withdrawn', async () => {
+  refuse('statfs', () => 'ENOSYS');
+  const onFailure = vi.fn<() => void>();
+  const { counter, close } = await member({ onFailure });
+  onTestFinished(close);
+  await counter.execute('', call);
+  rmSync(at('data/journal'), { recursive: true, maxRetries: 5 });
+  await logged(/deleted or moved/u);
+  writeFileSync(at('data/lock'), '1 - - another\n');
+  await expect.poll(() => onFailure.mock.calls).toMatchObject([[{ code: 'E_DATA_LOCKED' }]]);
+});
