@@ -13,7 +13,7 @@ export async function* download(flags: FlagValues['values']): AsyncGenerator<Uin
     const connection = new SourceConnection(url, source);
     let hasBegun = false;
     try {
-      await connection.logIn();
+      await connection.logInForBackup();
       for await (const { blob } of connection.responses('Maintenance/Snapshot', SnapshotResponse, emptyBytes)) {
         hasBegun = true;
         yield blob;

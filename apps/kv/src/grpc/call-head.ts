@@ -54,3 +54,11 @@ export function grpcTimeoutMs(header: string | undefined): number {
 export function tokenOf(header: string | undefined): string | undefined {
   return header?.replace(/^Bearer /u, '');
 }
+
+/** Returns the user and password in a header of Basic authentication, or undefined for any other header. */
+export function basicLoginOf(header: string | undefined): { readonly user: string; readonly password: string } | undefined {
+  const encoded = /^basic +(.*)$/iu.exec(header ?? '')?.[1];
+  if (encoded === undefined) return undefined;
+  const [user = '', ...rest] = Buffer.from(encoded, 'base64').toString().split(':');
+  return { user, password: rest.join(':') };
+}

@@ -131,6 +131,8 @@ async function factsOf(service: ServiceDefinition, parts: ServiceParts, path: st
     clusterId: info.clusterId,
     madeAt: info.wallMs === 0 ? 'unknown' : new Date(info.wallMs).toISOString(),
     digest: sha256,
+    // The count tells which of several backups of a cluster is the most advanced. The store's backups have a revision instead.
+    ...(info.ordinal > 0 && { commands: info.ordinal }),
     ...(describe(machine) ?? { stateMachine: info.stateMachine, versionInForce: info.versionInForce, commands: info.ordinal }),
   }));
 }

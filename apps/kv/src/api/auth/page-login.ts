@@ -1,5 +1,5 @@
 import { certificateUser, type HttpRequest, type HttpResponse } from '@quorate/server/service';
-import { tokenOf } from '../../grpc/call-head.ts';
+import { basicLoginOf, tokenOf } from '../../grpc/call-head.ts';
 import { Code, statusOf } from '../../grpc/rpc-status.ts';
 import type { AuthContext } from './credentials.ts';
 
@@ -31,15 +31,15 @@ export function pageLogin(service: AuthContext): PageLogin {
 
 function logIn({ credentials }: AuthContext, { headers, socket }: HttpRequest, response: HttpResponse): Promise<unknown> {
   const { authorization } = headers;
-  const basic = /^basic +(.*)$/iu.exec(authorization ?? '')?.[1];
+  const basic = basicLoginOf(authorization);
   if (basic === undefined)
     return credentials.admit(
       { token: tokenOf(authorization), commonName: certificateUser(socket), requiresLeader: false },
       () => true,
     );
-  const [user = '', ...rest] = Buffer.from(basic, 'base64').toString().split(':');
+  const { user, password } = basic;
   let isGone = false;
   response.on('close', () => (isGone = true));
   const requester = { address: socket.remoteAddress ?? '', connection: socket, user, isGone: () => isGone };
-  return credentials.verifyRepeatedPassword(rest.join(':'), requester);
+  return credentials.verifyRepeatedPassword(password, requester);
 }

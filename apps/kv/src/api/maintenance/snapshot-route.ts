@@ -1,10 +1,12 @@
 import { SnapshotRequest, SnapshotResponse } from '@quorate/codec-protobuf/etcd';
 import { openBackup } from '@quorate/server/service';
 import { storeFormat } from '../../backup/backup-format.ts';
+import { basicLoginOf } from '../../grpc/call-head.ts';
 import { Code, RpcError, rpcStatus } from '../../grpc/rpc-status.ts';
 import { onlyRoot } from '../../store/auth/user-permissions.ts';
 import { encoded } from '../../store/operations/operation.ts';
 import { catchUp } from '../local-call.ts';
+import type { LocalCaller } from '../local-call.ts';
 import { singleRequest } from '../route.ts';
 import type { AuthRouteContext, SingleRequestCall, StreamRoute } from '../route.ts';
 
@@ -25,8 +27,10 @@ export const snapshotRoute: StreamRoute<AuthRouteContext> = singleRequest(Snapsh
   const { replica } = service.options;
   if (replica.status().joining === true) throw new RpcError(joining);
   // Without a leader, serve the local state as it is: a backup is needed most when the cluster has lost its quorum.
-  if (replica.status().leader !== undefined) await catchUp(service);
-  await service.credentials.admit(stream, onlyRoot);
+  // A member that has withdrawn may still name its last leader.
+  const { leader, isDiskStalled } = replica.status();
+  if (leader !== undefined && isDiskStalled !== true) await catchUp(service);
+  await service.credentials.admit(await callerOf(call), onlyRoot);
   const { revision } = service.store;
   const version = service.options.version.replace(/\d+$/u, '0');
   const backup = await openBackup(replica, { consistency: 'local', format: storeFormat });
@@ -53,4 +57,19 @@ async function untilRead({ service, stream, untilWritable }: SingleRequestCall):
   const { host } = service.options;
   const timer = host.at(host.monotonicMs() + stallTimeoutMs, () => stream.end(stalled));
   await untilWritable().finally(() => timer.cancel());
+}
+
+/** No token can be issued without a quorum, so this call also takes a password in its place, which is checked against the local state. */
+async function callerOf({ service, stream, signal }: SingleRequestCall<AuthRouteContext>): Promise<LocalCaller> {
+  const login = service.store.auth.enabled ? basicLoginOf(stream.token) : undefined;
+  if (login === undefined) return stream;
+  const { socket } = stream;
+  const requester = {
+    address: socket?.remoteAddress ?? '',
+    connection: socket ?? stream,
+    user: login.user,
+    isGone: () => signal.aborted,
+  };
+  const principal = await service.credentials.verifyPassword(login.password, requester);
+  return { principal, token: undefined, commonName: undefined, requiresLeader: false };
 }

@@ -57,6 +57,16 @@ export class SourceConnection {
     }
   }
 
+  /** Logs in for a backup. A member without a quorum issues no token, so it gets the password with the call itself. */
+  async logInForBackup(): Promise<void> {
+    try {
+      await this.logIn();
+    } catch (error) {
+      if (this.login === undefined || statusOf(error).code !== Code.unavailable) throw error;
+      this.token = `Basic ${Buffer.from(`${this.login.name}:${this.login.password}`).toString('base64')}`;
+    }
+  }
+
   async call<Response>(method: string, type: MessageType<Response>, request: Uint8Array = emptyBytes): Promise<Response> {
     try {
       return await this.once(method, type, request);

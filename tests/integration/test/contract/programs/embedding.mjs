@@ -4,6 +4,7 @@ import process from 'node:process';
 import { text } from 'node:stream/consumers';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
+import { verifyBackup } from '@quorate/server';
 import { zab } from '@quorate/zab';
 
 const words = process.argv.slice(2).flatMap((word) => /^(--[^=]+)=(.*)$/u.exec(word)?.slice(1) ?? word);
@@ -40,12 +41,14 @@ export const stateCalls = (handle) => ({
   token: () => new Promise((resolve, reject) => void handle.whileLeader(({ token }) => resolve(token)).catch(reject)),
 });
 
-/** Runs `backup FILE` or `restore FILE` as a service does, or else serves the calls that `open` returns. */
+/** Runs `backup FILE`, `inspect FILE` or `restore FILE` as a service does, or else serves the calls that `open` returns. */
 export async function run({ open, restore }) {
   const [command, file] = words;
   if (command === 'restore') return restore(file);
+  if (command === 'inspect') return void process.stdout.write(JSON.stringify({ commands: (await verifyBackup(file)).ordinal }));
   if (command !== 'backup') return serve(await open());
-  const response = await fetch(`${flag('endpoints')}/backup`, { method: 'POST', body: JSON.stringify(file) });
+  const options = { consistency: words.includes('--serializable') ? 'local' : 'linearizable' };
+  const response = await fetch(`${flag('endpoints')}/backup`, { method: 'POST', body: JSON.stringify({ file, options }) });
   if (!response.ok) throw new Error(await response.text());
   return undefined;
 }

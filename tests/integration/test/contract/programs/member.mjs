@@ -25,7 +25,7 @@ await run({
       health: () => member.read(() => true),
       'status.json': () => ({ members: member.status().config.members, memory: member.status().memory }),
       add: (added) => member.addMember({ ...added, learner: true }),
-      backup: (file) => member.backup(file),
+      backup: ({ file, options }) => member.backup(file, options),
     };
   },
 });

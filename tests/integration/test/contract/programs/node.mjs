@@ -8,14 +8,14 @@ const start = () => openNode({ ...commonOptions(), machine: flag('name'), machin
 const inGroup = (node) => ({
   ...stateCalls(node.group('records', { machine: 'state' })),
   prepare: async () => void (await node.createGroup('records', { machine: 'state', ...patiently })),
-  backup: (file) => node.backupGroup('records', file),
+  backup: ({ file, options }) => node.backupGroup('records', file, options),
 });
 
 function inSpace(node) {
   const open = () => node.createSpace('records', { records: 'value', ...patiently });
   return {
     prepare: async () => void (await open()),
-    backup: (file) => node.backupSpaces(file, patiently),
+    backup: ({ file }) => node.backupSpaces(file, patiently),
     async token() {
       const space = await open();
       await space.execute('a', 'token', patiently);
