@@ -80,6 +80,20 @@ export class Clients {
     return problem;
   }
 
+  /** Checks that the longest local backup has every write from position `from` on, unless a member has ended or cannot take one. */
+  async checkLocalBackups(from: number, isWhole: () => boolean): Promise<void> {
+    const { running, lists, scene, setup } = this.cluster;
+    if (setup.onNodes) return;
+    const expected = this.acknowledged.get(lists[0] ?? '')?.slice() ?? [];
+    const results = await Promise.all(running.map(({ program }) => scene.attempt(program.backUp('local'))));
+    const backups = results.filter((items): items is readonly number[] => !(items instanceof Error));
+    if (backups.length < results.length || !isWhole()) return;
+    const longest = backups.reduce((a, b) => (a.length >= b.length ? a : b), []);
+    const lost = expected.findIndex((item: number | undefined, i) => i >= from && item !== undefined && longest[i] !== item);
+    if (lost >= 0) scene.violate('copies-kept', `no local backup has the write at position ${lost + 1}`);
+    scene.count('local backups had every write');
+  }
+
   private async check(
     machine: Machine,
     list: string,

@@ -7,6 +7,7 @@ import { builtInProtocols } from '@quorate/testing/seeds';
 import type { ProtocolUnderTest } from '../protocols.ts';
 import { isSlowHandOver, slowLeaderMark } from '../slow-member.ts';
 import { Copies } from './copies.ts';
+import { movableDisk } from './moved-files.ts';
 import { memberLists, nodeLists, openListMember, openListNode, urlOf } from './programs.ts';
 import type { Launch, Program } from './programs.ts';
 import type { Scene } from './scene.ts';
@@ -27,6 +28,8 @@ export interface Machine {
   /** True from a flipped bit until it has a new id. */
   isDamaged?: boolean;
   boot?: BootWithVolume | undefined;
+  /** The process, if any, for which the data directory is moved or deleted. */
+  bootWithoutFiles?: BootWithVolume | undefined;
   program?: Program | undefined;
   /** What its storage was last opened as. */
   identity?: Identity | undefined;
@@ -147,9 +150,15 @@ export class Cluster {
     const { scene } = this;
     scene.trace(machine.name, 'failed', text);
     if (/^E_(?:INTERNAL|USAGE)/u.test(text)) scene.violate('clean-end', `${machine.name} failed with ${text}`);
+    this.checkSurvival(machine, text);
     const said = [...machine.said, text];
     this.stop(machine, 'kill', scene.timeouts(Math.min(2 ** machine.failures++ / 2, 8)));
     machine.said = said;
+  }
+
+  private checkSurvival({ name, boot, bootWithoutFiles }: Machine, failure: string): void {
+    if (boot === bootWithoutFiles && failure.startsWith('E_DISK_MISSING'))
+      this.scene.violate('copies-kept', `${name} gives up the state in its memory because its directory is gone: ${failure}`);
   }
 
   private launchOf(machine: Machine, boot: BootWithVolume, mayChange: () => boolean): Launch {
@@ -157,7 +166,10 @@ export class Cluster {
     const { plan, settings } = scene;
     const { name } = machine;
     const { host } = boot;
-    const disk = scene.withRules(boot.disk, host);
+    const usualDisk = scene.withRules(boot.disk, host);
+    // The checks of the journal's place add events, which only the plans with that fault pay for.
+    const mayMove = plan.nodeActions?.some(({ kind }) => kind.startsWith('move-files')) === true;
+    const disk = mayMove ? movableDisk(usualDisk, () => machine.bootWithoutFiles === boot) : usualDisk;
     const files = { directory: 'data', disk, host, reserve: false, segmentBytes: plan.segmentBytes };
     const storage: Storage = (setup.onNodes ? fileSharedStorage : fileStorage)(files);
     this.copies.watch(machine, storage, () => machine.boot === boot);
@@ -198,7 +210,10 @@ export class Cluster {
     if (event.type === 'log') scene.trace(who, event.level, event.text);
     if (event.type === 'log' && event.level !== 'info') machine.said.push(event.text);
     if (event.type === 'log' && event.text.includes('the states differ')) scene.violate('equal-states', `${who}: ${event.text}`);
-    if (event.type === 'log' && event.text.includes('replica has failed')) this.copies.replicaFailed(machine);
+    if (event.type === 'log' && event.text.includes('replica has failed')) {
+      this.checkSurvival(machine, event.text);
+      this.copies.replicaFailed(machine);
+    }
     if (event.type === 'log' && isSlowHandOver(scene.plan, event.text)) scene.marks[slowLeaderMark] = 1;
     if (event.type === 'role') scene.trace(who, 'role', event.role.role);
     if (event.group === undefined) this.copies.heard(machine, event);

@@ -9,6 +9,7 @@ import { hasHealthyQuorum, hasOwnVolumes } from './health.ts';
 import { lastingKinds, parseKind, passingKinds } from './lifecycle-plan.ts';
 import type { LifecycleKind, Step } from './lifecycle-plan.ts';
 import { filesOf, MisplacedFiles, putFiles } from './misplaced-files.ts';
+import { moveFiles } from './moved-files.ts';
 import type { Operator } from './operator.ts';
 import { keepSlow, slowDisk, slowLinks, slowProcess } from './slow-machine.ts';
 import { copyVolume, endTrouble } from './volume.ts';
@@ -138,6 +139,12 @@ export class Faults {
       this.cluster.stop(machine, 'powerOff', this.cluster.scene.timeouts(0.5));
       putFiles(data.medium, prefix, new Map());
       this.noteDamage(machine, data);
+    },
+    'move-files': async ({ machine, forMs, next }) => {
+      const isAlone = next() < 0.5;
+      await moveFiles(this.cluster, this.clients, isAlone ? [machine] : this.cluster.used, forMs);
+      // A directory that was deleted does not come back.
+      if (isAlone && next() < 0.3) this.strike('wipe', machine, forMs, next);
     },
     wipe: ({ machine, next }) => {
       if (hasOwnVolumes(machine)) machine.own = undefined;

@@ -20,6 +20,8 @@ const situations = [
   'new era entered with a snapshot',
   'started with misplaced files',
   'slow leader handed over',
+  'withdrew without its files',
+  'local backups had every write',
 ] as const;
 
 /** A coverage point of the lifecycle workloads. The names are keys of JSON reports, so they must not change. */
@@ -35,6 +37,7 @@ export const memberOnlyMarks: readonly LifecycleMark[] = [
   'standby took a vote',
   'pending change shown',
   'empty volumes founded a second cluster',
+  'local backups had every write',
 ];
 
 export const lifecycleMarks: readonly LifecycleMark[] = [

@@ -29,10 +29,12 @@ export const lifecycleKinds: readonly LifecycleKind[] = [
   'change-protocol',
   ...fileKinds,
   ...slowKinds,
+  'move-files',
 ];
 export type LifecycleKind =
   | (typeof passingKinds | typeof lastingKinds | typeof operatorKinds | typeof fileKinds | typeof slowKinds)[number]
   | 'bad-boot'
+  | 'move-files'
   | 'change-protocol';
 
 /** The steps of a repair, join or replacement. An action of the kind `lose at set-aside` waits for the next such step. */
@@ -114,5 +116,7 @@ function drawActions(
   for (const kind of fileKinds) if (next() < 0.4) add(kind, (0.2 + 0.8 * next()) * chaosMs);
   if (chaosMs >= 2 * slowMs && next() < 0.25)
     add(pick(slowKinds, next()), (0.1 + 0.9 * next() * next() * next()) * (chaosMs - slowMs), slowMs);
+  for (let left = pick([0, 0, 0, 1, 3], next()); left > 0; left--)
+    add(next() < 0.7 ? 'move-files' : `move-files at ${pick(changesProtocol ? steps : memberSteps, next())}`, next() * chaosMs);
   return actions.toSorted((a, b) => a.atMs - b.atMs);
 }

@@ -19,8 +19,8 @@ export interface Program {
   /** Resolves with the new length. */
   append(list: string, item: number): Promise<number>;
   read(list: string): Promise<readonly number[]>;
-  /** Takes a backup, and resolves with what it has of the first list. */
-  backUp(): Promise<readonly number[]>;
+  /** Takes a backup, and resolves with what it has of the first list. Only a member takes a local one. */
+  backUp(consistency?: 'linearizable' | 'local'): Promise<readonly number[]>;
   add(name: string, learner: boolean): Promise<unknown>;
   /** Removes all ids with this name. */
   remove(name: string, isRunning: boolean): Promise<void>;
@@ -55,20 +55,18 @@ export async function openListMember({ options, engine, isPlain, call }: Launch)
   const own = isPlain ? { state } : { stateMachine: listMachine(engine && engineSetting(engine)) };
   const member = await openMember({ ...own, ...options } as MemberOptions<never>);
   const list = listCalls(member, !isPlain, call);
+  const plain = member as object as StateMember<number[], number, number>;
   return {
     handle: member,
     prepare: () => member.ready(call),
     append: (_, item) => list.append(item),
     read: list.read,
-    async backUp() {
+    async backUp(consistency = 'linearizable') {
       // Only `@quorate/server` can capture a plain state.
+      if (isPlain && consistency === 'local') return plain.read((all) => [...all], { ...call, consistency });
       if (isPlain) return member.snapshot(call).then(list.read);
       const deadlineMs = (options as MemberOptions<never>).host.monotonicMs() + call.timeoutMs;
-      const saved = await toPromise<CapturedState>(
-        (done) => member.capture?.('linearizable', deadlineMs, done),
-        false,
-        undefined,
-      );
+      const saved = await toPromise<CapturedState>((done) => member.capture?.(consistency, deadlineMs, done), false, undefined);
       try {
         let text = '';
         for (let chunk = saved.next(4096); chunk !== undefined; chunk = saved.next(4096)) text += decodeText(chunk);

@@ -63,6 +63,27 @@ test.each([true, false])(
   120_000,
 );
 
+test.each([
+  [true, false],
+  [true, true],
+  [false, false],
+  [false, true],
+])(
+  'writes without a data directory are found out unless the storage watches its files (%s, on nodes: %s)',
+  async (watches, onNodes) => {
+    const open: ClusterSetup['open'] = (launch, _, usual) => {
+      if (!watches) Object.assign((launch.options as { storage: object }).storage, { watchFiles: undefined });
+      return usual(launch);
+    };
+    const nodeActions = [1, 2, 3].map((id) => ({ id, atMs: 6000 * id, kind: 'move-files', forMs: 0 }));
+    const setup = { protocol: protocolNamed('multi-paxos') ?? expect.unreachable(), onNodes, open };
+    const { report } = await runLifecycle(setup, { ...lifecyclePlan(1, 20, onNodes), nodeActions });
+    expect(report.violations.map(({ invariant }) => invariant)).toEqual(watches ? [] : ['copies-kept']);
+    expect(report.marks['local backups had every write'] > 0).toBe(watches && !onNodes);
+  },
+  120_000,
+);
+
 test('a state that differs between members ends the run', { timeout: 120_000 }, async () => {
   const open: ClusterSetup['open'] = (launch, _, usual) => {
     const { name } = launch.options as { name: string };
