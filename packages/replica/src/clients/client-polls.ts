@@ -1,4 +1,4 @@
-import { ConsensusError } from '@quorate/interface';
+import { ConsensusError, isBytes } from '@quorate/interface';
 import type { Answers } from './client-answers.ts';
 import type { GuardedLink } from './guarded-link.ts';
 import type { Member } from '../member.ts';
@@ -31,7 +31,7 @@ export class ClientPolls<M> {
   take({ guard, queries }: PollingClient, token: number, request: Uint8Array): void {
     const { member } = this;
     const query = this.pending < member.options.limits.pendingReads ? this.check(guard, request) : overloaded;
-    if (!(query instanceof Uint8Array)) return queries.answer(token, query, undefined);
+    if (!isBytes(query)) return queries.answer(token, query, undefined);
     this.pending += 1;
     queries.expect(token, request.length);
     const done: Parameters<PollHandler['poll']>[1] = (answer) => {
@@ -41,7 +41,7 @@ export class ClientPolls<M> {
         if (typeof answer !== 'function') return queries.answer(token, answer, undefined);
         // The client may have lost its rights while the poll was waiting.
         const checked = guard?.admit() ?? this.check(guard, request);
-        if (!(checked instanceof Uint8Array)) return queries.answer(token, checked, undefined);
+        if (!isBytes(checked)) return queries.answer(token, checked, undefined);
         const problem = queries.hasRoom ? undefined : overloaded;
         queries.answer(token, problem, problem === undefined ? answer() : undefined);
       });
@@ -56,7 +56,7 @@ export class ClientPolls<M> {
     if (guard === undefined) return query ?? guardedAs;
     if (query !== undefined) return guard.check(query, 'query');
     const checked = guard.check(guardedAs.slice(), 'query');
-    if (!(checked instanceof Uint8Array)) return checked;
+    if (!isBytes(checked)) return checked;
     return checked.length === guardedAs.length && checked.every((byte, i) => byte === guardedAs[i]) ? guardedAs : rewritten;
   }
 }

@@ -1,4 +1,4 @@
-import { ConsensusError } from '@quorate/interface';
+import { ConsensusError, isBytes } from '@quorate/interface';
 import type { CertificateCredentials, ClientCredentials, LinkRemote } from '@quorate/interface';
 import type { ClientLink } from './client-answers.ts';
 import type { ClientAccess, ClientGuard } from './client-guard.ts';
@@ -62,7 +62,7 @@ export class GuardedLink {
   check(request: Uint8Array, kind: 'command' | 'query'): Uint8Array | ConsensusError {
     try {
       const checked = this.access?.check(request, kind);
-      return checked instanceof Uint8Array ? checked : this.refusalOf(checked);
+      return isBytes(checked) ? checked : this.refusalOf(checked);
     } catch (error) {
       return this.refusalOf(error);
     }

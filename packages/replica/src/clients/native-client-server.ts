@@ -1,4 +1,4 @@
-import { at, ConsensusError, frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import { at, ConsensusError, frameHead, frameTypes, isBytes, parseFrame } from '@quorate/interface';
 import type {
   Admission,
   ClientCommands,
@@ -242,7 +242,7 @@ export class NativeClientServer<M> {
       if (answers.expects(token)) continue;
       const hasRoom = token <= answers.missing && this.proposals.refusals.hasCapacity && this.hasCredit(state, length);
       const command = refusal ?? (hasRoom ? (guard?.check(sent, 'command') ?? sent) : overloaded);
-      if (!(command instanceof Uint8Array)) {
+      if (!isBytes(command)) {
         if (session !== 0) answers.missing = Math.min(answers.missing, token);
         this.refuse(answers, token, command);
         continue;
@@ -281,7 +281,7 @@ export class NativeClientServer<M> {
         if (!queries.expects(token)) this.polls.take({ guard, queries }, token, sent);
       } else if (!queries.expects(token)) {
         const request = refusal ?? (this.hasCredit(state, length) ? (guard?.check(sent, 'query') ?? sent) : overloaded);
-        if (request instanceof Uint8Array) {
+        if (isBytes(request)) {
           queries.expect(token, length);
           const onServed = queries.reporter(token);
           this.reads.query({ request, deadlineMs, receiver: queries, token, consumer: state, after, onServed }, level);

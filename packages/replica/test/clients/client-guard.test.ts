@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { ConsensusError, consensusErrorCodes, decodeText, encodeText } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import type { ClientGuard } from '../../src/index.ts';
@@ -22,6 +23,7 @@ function guarded(kind: (typeof kinds)[number][1]) {
         const text = decodeText(request) ?? '';
         if (text.includes('throws')) throw new Error('a secret');
         if (text.includes('forbidden')) return new ConsensusError('E_PERMISSION', 'no.', 'not-applied');
+        if (text.includes('foreign')) return runInNewContext('Uint8Array.from(request)', { request }) as Uint8Array;
         return encodeText(text.replace('USER', String(user)));
       },
     };
@@ -41,6 +43,12 @@ function guarded(kind: (typeof kinds)[number][1]) {
 }
 
 describe.each(kinds)('a guard over %s', (_name, kind) => {
+  test('may return bytes of another realm', () => {
+    const ann = guarded(kind).connect(1, 'ann').open();
+    ann.commands(1, ['append log foreign']);
+    expect(ann.next(1)).toEqual([{ number: 1, code: 0, text: 'foreign' }]);
+  });
+
   test('a session and its stored replies are only for the identity that opened it, at every member', () => {
     const { cluster, connect } = guarded(kind);
     const ann = connect(1, 'ann').open();
