@@ -19,7 +19,7 @@ export async function assemble(tree, folders) {
     const { name, version, type, browser } = manifest;
     mkdirSync(directory, { recursive: true });
     writeFileSync(join(directory, 'package.json'), `${JSON.stringify({ name, version, private: true, type, browser })}\n`);
-    for (const part of ['dist', 'bin', 'native', 'page'])
+    for (const part of ['dist', 'bin', 'cjs', 'native', 'page'])
       if (existsSync(join(tree, folder, part))) copyLinked(join(tree, folder, part), join(directory, part), files);
   }
   for (const { manifest } of parts) await bundleCommand(join(dist, partName(manifest)), { isAssembled: true });

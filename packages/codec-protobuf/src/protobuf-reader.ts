@@ -1,3 +1,5 @@
+// oxlint-disable-next-line import/no-unassigned-import -- The check must run before protobufjs is loaded.
+import '../cjs/check-globals.cjs';
 import { Reader } from 'protobufjs/minimal.js';
 
 /** Limits on decoding, so that a small malicious input cannot use up the stack or much memory. */

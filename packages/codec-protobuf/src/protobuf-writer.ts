@@ -1,3 +1,5 @@
+// oxlint-disable-next-line import/no-unassigned-import -- The check must run before protobufjs is loaded.
+import '../cjs/check-globals.cjs';
 import { Writer } from 'protobufjs/minimal.js';
 
 /** A protobufjs writer. Create one with {@link createWriter}. Its `finish()` returns a copy that the caller owns. */

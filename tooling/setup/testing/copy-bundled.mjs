@@ -22,7 +22,7 @@ import { withLock } from '../with-lock.mjs';
 import { bundleLibraries } from './bundle-libraries.mjs';
 
 const libraries = [...workspaceFolders().filter((folder) => folder.startsWith('packages/')), 'apps/kv', 'apps/lock'];
-const copiedFile = /\.(?:m?js|json|html|css|svg)$/u;
+const copiedFile = /\.(?:[cm]?js|json|html|css|svg)$/u;
 /** No process loads these folders, and other tests may be writing to them. */
 const skippedFolder = /^\.|^(?:src|coverage|build)$|\.quorate$/u;
 

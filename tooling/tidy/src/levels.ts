@@ -80,6 +80,8 @@ export function bindingFilesExist(files: readonly SourceFile[]): readonly Findin
 }
 
 function importProblem({ folder, manifest }: WorkspacePackage, from: string): string | undefined {
+  // The folder cjs is published as it is, for code that must run before a CommonJS dependency.
+  if (/^(?:\.\.\/)+cjs\/[\w-]+\.cjs$/u.test(from)) return undefined;
   if (from.startsWith('.'))
     return from.endsWith('.ts') || from.endsWith('.js') ? undefined : `"${from}": relative imports end in .ts`;
   if (from.startsWith('node:')) return undefined;

@@ -93,7 +93,7 @@ function hasEntryShape(target: unknown): boolean {
 function published({ folder, manifest }: WorkspacePackage, files: readonly SourceFile[]): string[] {
   const wrong: string[] = [];
   const has = (name: string): boolean => files.some(({ path }) => path.startsWith(`${folder}/${name}/`));
-  const expected = ['dist', 'src', ...['bin', 'native', 'page', 'proto'].filter(has)];
+  const expected = ['dist', 'src', ...['bin', 'cjs', 'native', 'page', 'proto'].filter(has)];
   if ((manifest.files ?? []).toSorted().join() !== expected.toSorted().join())
     wrong.push(`files: write ${JSON.stringify(expected)}`);
   for (const { path } of files)
