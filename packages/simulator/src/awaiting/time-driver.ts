@@ -1,3 +1,4 @@
+import { argumentError } from '@quorate/interface';
 import type { VirtualTime } from '../scheduler.ts';
 
 /** How a driver moves time. */
@@ -17,6 +18,9 @@ export interface Stepping {
  */
 const idleMs = 60_000;
 
+const withoutChannel =
+  "A test cluster needs the global MessageChannel, which Jest's jsdom environment hides. Begin the test file with the comment /** @jest-environment node */.";
+
 /**
  * Moves virtual time while promises are pending that depend on it. Each `run`, `until` and `advance` takes steps of its own, for one caller at
  * a time. Any number of `call` and `wait` share their steps.
@@ -31,6 +35,7 @@ export class TimeDriver {
   #isRunning = false;
 
   constructor(time: VirtualTime, { step = nextInstant, limitMs = 60_000 }: Stepping = {}) {
+    if (typeof MessageChannel !== 'function') throw argumentError(withoutChannel);
     this.#time = time;
     this.#step = (endMs) => step(time, endMs);
     this.#limitMs = limitMs;
