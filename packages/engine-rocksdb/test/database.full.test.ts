@@ -1,11 +1,12 @@
 import { Buffer } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
 import { cpSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
 import { isFailure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import type { DatabaseView, EngineDatabase, EngineRequest } from '@quorate/shards/internal';
 import * as fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { NativeView } from '../src/binding.ts';
 import { rocksdb } from '../src/index.ts';
 import { filesIn, flip, scratch } from './scratch.ts';
@@ -176,4 +177,13 @@ test('a range that was read to its end keeps no deleted file', async () => {
   await expect.poll(() => filesIn(directory, /blob$/u), { timeout: 30_000 }).toEqual([]);
   expect(ranges).toHaveBeenCalledOnce();
   close(database);
+});
+
+test('a relative directory is resolved when rocksdb() is called', () => {
+  const [first, second] = [scratch(), scratch()];
+  const cwd = vi.spyOn(process, 'cwd').mockReturnValue(first);
+  onTestFinished(() => cwd.mockRestore());
+  const engine = rocksdb({ directory: 'records' });
+  cwd.mockReturnValue(second);
+  expect(engine.directory).toBe(join(first, 'records'));
 });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
+import { createAuthority } from '../../../../tests/support/processes/src/authority.ts';
 import { freePorts } from '../fixtures/member.ts';
 
 const program = fileURLToPath(new URL('../fixtures/cluster-workers.mjs', import.meta.url));
@@ -12,6 +13,7 @@ const program = fileURLToPath(new URL('../fixtures/cluster-workers.mjs', import.
 async function twoWorkers(scene: string): Promise<string[]> {
   const cwd = mkdtempSync(join(tmpdir(), 'quorate-workers-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
+  if (scene === 'tls') createAuthority(cwd, 'peers')('n1');
   const { stdout } = await promisify(execFile)(process.execPath, [program, scene, ...(await freePorts(2)).map(String)], { cwd });
   return stdout.trim().split('\n');
 }
@@ -19,6 +21,7 @@ async function twoWorkers(scene: string): Promise<string[]> {
 test.each([
   ['directory', /^E_DATA_LOCKED: .+ by process \d+\. With several workers .+ call connect in the others\. A different member/u],
   ['member', /^E_ADDRESS_IN_USE: .+ call connect in the others\. A different member/u],
+  ['tls', /^E_ADDRESS_IN_USE: .+ call connect in the others\. A different member/u],
   ['node', /^E_ADDRESS_IN_USE: .+ open the node in one of them/u],
   ['clients', /^E_ADDRESS_IN_USE: /u],
   ['service', /EADDRINUSE/u],
