@@ -1,5 +1,6 @@
 import { failure, lostDataAdvice } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
+import { isError } from '@quorate/interface/internal';
 
 /** The binding gives most errors no code, so their text decides. Nothing that an operator can cure counts as damage. */
 const causes: readonly (readonly [pattern: RegExp, code: string, advice: string, exit: ExitCode])[] = [
@@ -14,7 +15,7 @@ const causes: readonly (readonly [pattern: RegExp, code: string, advice: string,
 
 /** Describes an exception of the database at `path`. */
 export function failureOf(path: string, error: unknown): Failure {
-  const text = error instanceof Error ? error.message : String(error);
+  const text = isError(error) ? error.message : String(error);
   const found = causes.find(([pattern]) => pattern.test(text.replaceAll(path, '')));
   const [, code, advice, exit] = found ?? [undefined, 'E_DISK_IO', 'Check the disk, then restart.', 74];
   return failure(code, `the database ${path} cannot be used (${text}). ${advice}`, exit);

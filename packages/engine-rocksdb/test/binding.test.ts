@@ -1,5 +1,7 @@
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { loadBinding } from '../src/binding.ts';
+import { failureOf } from '../src/failure-of.ts';
 import { rocksdb } from '../src/index.ts';
 
 const failing = (message: string) => (): never => {
@@ -21,4 +23,8 @@ test.each(['22.18.0', '24.0.0'])('tells a missing package from a missing binary 
 
 test('lists all invalid options', () => {
   expect(() => rocksdb({ directory: '', cacheBytes: 1 })).toThrow(/E_USAGE.*directory.*cacheBytes/u);
+});
+
+test('a wrong path is no damage, even if its error is of another realm', () => {
+  expect(failureOf('/a', runInNewContext('new Error("ENOENT: no such file or directory")')).code).toBe('E_DATA_DIR');
 });

@@ -6,6 +6,7 @@ export { filled, translator } from './advice/translator.ts';
 export { defaultElectionTimeoutMs, scaledWaitMs } from './core/timeouts.ts';
 export { hasFixedLeader, hasQuorum, majority, quorumSize } from './core/voters-needed.ts';
 export { checkpointPrefix, isCheckpointId, isOwnSnapshotId } from './durable/checkpoint-id.ts';
+export { isError, isPromise } from './validation/any-realm.ts';
 export { invalidOptions } from './validation/options.ts';
 export { withoutPeers } from './storage/without-peers.ts';
 export { checkBatch, checkChunk, checkChunks, checkSnapshotMeta } from './validation/writes.ts';

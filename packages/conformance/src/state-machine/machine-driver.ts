@@ -1,3 +1,4 @@
+import { isBytes } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, Stamp, StateMachine } from '@quorate/interface';
 import { ConformanceFailure } from '../conformance-failure.ts';
 import { fingerprint } from '../difference.ts';
@@ -76,7 +77,7 @@ export class MachineDriver {
   /** Reads the response to a query. If it is streamed, `between` is called after each chunk. */
   read(query: Uint8Array, between: () => void): Uint8Array {
     const answer = this.machine.read?.(query) ?? this.machine.query(query);
-    if (answer instanceof Uint8Array) return answer;
+    if (isBytes(answer)) return answer;
     const bytes: number[] = [];
     let steps = 0;
     for (let chunk = answer.next(30); chunk !== undefined; chunk = answer.next(30)) {

@@ -1,5 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
+import { isPromise } from '@quorate/interface/internal';
 
 /** Makes one call of a `DurableState` that no replica is using. What the call throws or rejects with becomes its result. */
 export function callEngine<T>(run: (done: (result: T) => void) => unknown, done: (result: T | Failure) => void): void {
@@ -16,7 +17,7 @@ export function callEngine<T>(run: (done: (result: T) => void) => unknown, done:
   };
   try {
     const result = run(finish);
-    if (result instanceof Promise) result.catch(failed);
+    if (isPromise(result)) result.then(undefined, failed);
   } catch (error) {
     failed(error);
   }

@@ -1,5 +1,5 @@
 import { decodeText } from '@quorate/interface';
-import { fieldsOf } from '@quorate/interface/internal';
+import { fieldsOf, isPromise } from '@quorate/interface/internal';
 import type { Patches } from '@quorate/replica/internal';
 import type { Timed } from '../state/deploys/plain-deploys.ts';
 import { plainProblem } from '../state/plain-data.ts';
@@ -73,7 +73,7 @@ export class PlainReads<State extends object> {
       const [state, stamp] = this.#parts.current();
       const result = this.#parts.timed('query', type as string, () => run(views.of(state) as State, query as never, stamp));
       // The caller is told of the promise below. Unhandled, its rejection would end the member's process.
-      if (result instanceof Promise) result.catch(() => undefined);
+      if (isPromise(result)) result.then(undefined, () => undefined);
       const problem = plainProblem(result, 'answer', 'result');
       // The query may have caught the meter's error, which the meter then throws again.
       meter.add(0);

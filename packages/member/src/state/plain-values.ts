@@ -1,4 +1,5 @@
 import { argumentError, describeValue } from '@quorate/interface';
+import { isError } from '@quorate/interface/internal';
 import { type PlainKind, plainProblem } from './plain-data.ts';
 
 export function jsonOf(value: unknown, kind: PlainKind): string {
@@ -19,15 +20,6 @@ export function advice(kind: PlainKind): string {
     state: 'A snapshot may contain each object only once, and',
   }[kind];
   return `${holds} only JSON values: objects, arrays, strings, finite numbers, booleans and null. Omit undefined values.`;
-}
-
-export function isPromise(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
-}
-
-/** Unlike `instanceof`, this accepts the errors of another realm, which under Jest are all those of Node's own modules. */
-export function isError(value: unknown): value is Error {
-  return value instanceof Error || /^\[object (?:Error|DOMException)\]$/u.test(Object.prototype.toString.call(value));
 }
 
 /** Formats an error with its source location, because the caller may have no access to the member's log. */

@@ -1,11 +1,11 @@
 import { argumentError, decodeText } from '@quorate/interface';
 import type { ApplySink, StateMachine } from '@quorate/interface';
-import { fieldsOf } from '@quorate/interface/internal';
+import { fieldsOf, isPromise } from '@quorate/interface/internal';
 import { type Answer, answerOf, encodeAnswer } from './answers.ts';
 import type { PlainDeploys } from './deploys/plain-deploys.ts';
 import type { EarlyChecks } from './early-checks.ts';
 import { isStackOverflow } from './memory/stack-trial.ts';
-import { isPromise, jsonOf, textOf } from './plain-values.ts';
+import { jsonOf, textOf } from './plain-values.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 
 /** What a plain state machine emits for each event. As text, it shares nothing with the state. */
@@ -30,7 +30,7 @@ export function running<State extends object, Command>(
       const reply: unknown = timed('command', checks.nameOf(parsed), () => definition.apply(state, parsed, stamp, output));
       // The promise is passed on so that the replica detects it and stops this member: changes after an `await` would happen at
       // a different moment on each member.
-      if (isPromise(reply)) return reply as void;
+      if (isPromise(reply)) return reply as unknown as void;
       const checked = early.isDue(state) ? state : undefined;
       answer = out.awaited ? answerOf(reply, checked) : {};
     } catch (error) {

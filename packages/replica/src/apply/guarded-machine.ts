@@ -12,7 +12,7 @@ import type {
   StateMachine,
   Tenure,
 } from '@quorate/interface';
-import { fieldsOf, splitCode, withCause } from '@quorate/interface/internal';
+import { fieldsOf, isPromise, splitCode, withCause } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 
@@ -315,7 +315,7 @@ export class GuardedMachine<M> {
    * Returns the error text for a method that returned a promise. It also logs a later rejection, which would otherwise be
    * unhandled and end the process.
    */
-  private promiseProblem(promise: Thenable): string {
+  private promiseProblem(promise: PromiseLike<unknown>): string {
     promise.then(undefined, (reason: unknown) =>
       this.member.log('error', `a promise that the state machine returned was rejected: ${messageOf(reason)}`),
     );
@@ -378,14 +378,6 @@ const fixSnapshotAdvice =
   'Fix the state machine. The snapshot is retried when the next one is due, and the log grows until one succeeds.';
 const fixAdvice = 'Fix the state machine, then restart the members:';
 const synchronousAdvice = 'State machine methods must be synchronous: remove async and await there.';
-
-interface Thenable {
-  then(fulfilled: undefined, rejected: (reason: unknown) => void): unknown;
-}
-
-function isPromise(value: unknown): value is Thenable {
-  return typeof value === 'object' && value !== null && typeof (value as Partial<Thenable>).then === 'function';
-}
 
 function isReader(value: unknown): value is AnswerReader {
   return typeof value === 'object' && value !== null && typeof (value as Partial<AnswerReader>).next === 'function';

@@ -2,7 +2,7 @@ import { protobufCodec } from '@quorate/codec-protobuf';
 import { nodeHost } from '@quorate/host/node';
 import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, SharedStorage, Storage, Transport } from '@quorate/interface';
-import { advice, textOf } from '@quorate/interface/internal';
+import { advice, isError, textOf } from '@quorate/interface/internal';
 import type { LinkBounds, ReplicaOptions } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';
@@ -133,7 +133,7 @@ export async function loadTransport(name: string, options: TransportOptions): Pr
  * Explains why a transport could not be loaded, and what to do: its package or native library is missing, or not built for this platform.
  */
 export function unloadable(name: string, error: unknown): Failure {
-  const [reason = ''] = String(error instanceof Error ? error.message : error).split('\n');
+  const [reason = ''] = String(isError(error) ? error.message : error).split('\n');
   const missing = /Cannot find package '([^']+)'/u.exec(reason)?.[1];
   const incomplete = reason.startsWith('Cannot find module')
     ? `Install the package zeromq again (in a checkout: npm run build)${advice.orUseTcp.operator}.`

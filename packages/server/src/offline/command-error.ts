@@ -1,6 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
-import { heldFileAdvice, mayBeHeld } from '@quorate/interface/internal';
+import { heldFileAdvice, isError, mayBeHeld } from '@quorate/interface/internal';
 import type { Problem } from '../cli/problem.ts';
 import { writableFolderAdvice } from './writable-folder.ts';
 
@@ -39,7 +39,7 @@ export function throwProblems([first, ...others]: readonly Problem[]): void {
 
 /** Converts a system error, such as `ENOENT`, into `E_BACKUP_FILE`. Returns undefined for any other error. */
 export function fileError(error: unknown): CommandError | undefined {
-  if (!(error instanceof Error) || !('syscall' in error)) return undefined;
+  if (!isError(error) || !('syscall' in error)) return undefined;
   const advice = mayBeHeld(error, process.platform) ? heldFileAdvice : 'Check the path, its permissions and the free space.';
   return new CommandError('E_BACKUP_FILE', `${error.message}. ${advice}${writableFolderAdvice(error)}`, 74);
 }

@@ -1,5 +1,6 @@
 import { decodeText, describeValue, encodeText, isBytes } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import { isPromise } from '@quorate/interface/internal';
 import { plainProblem } from '@quorate/member/assembly';
 import { endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';
@@ -147,7 +148,7 @@ export function recordFunctionOf(name: string, kind: AnyKind): RecordFunction {
 function checked(result: unknown): RecordResult<unknown> {
   const advice = 'It must return an object with record, delete, reply or refuse, and must not be async';
   // The caller gets the error below. Unhandled, a rejection would end every node's process, and again at each restart.
-  if (result instanceof Promise) result.catch(() => {});
+  if (isPromise(result)) result.then(undefined, () => {});
   if (typeof result !== 'object' || result === null || Array.isArray(result) || isBytes(result) || 'then' in result)
     throw new TypeError(`apply returned ${describeValue(result)}. ${advice}`);
   for (const field in result) if (!fields.has(field)) throw new TypeError(`apply returned the field ${field}. ${advice}`);

@@ -1,5 +1,6 @@
 import { describeValue, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import { isError } from '@quorate/interface/internal';
 import { isStackOverflow } from '@quorate/member/internal';
 import type { Work } from '../format/commands.ts';
 import { intermediateVersion } from '../format/fields.ts';
@@ -105,6 +106,6 @@ function evaluate(
 
 /** `String` could throw for any other object, and so stop every replica. */
 function describe(thrown: unknown): string {
-  if (thrown instanceof Error) return `${thrown.name}: ${thrown.message}`.slice(0, 1000);
+  if (isError(thrown)) return `${thrown.name}: ${thrown.message}`.slice(0, 1000);
   return typeof thrown === 'string' ? thrown.slice(0, 1000) : describeValue(thrown);
 }

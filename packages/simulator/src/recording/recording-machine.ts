@@ -1,3 +1,4 @@
+import { isBytes } from '@quorate/interface';
 import type { AnswerReader, ApplySink, Stamp, StateMachine } from '@quorate/interface';
 import { applicationKey } from '@quorate/replica/internal';
 import type { Application } from '@quorate/replica/internal';
@@ -115,7 +116,7 @@ function recordingRead(machine: StateMachine, spend: MachineRecorder['spend']): 
     read: (request) => {
       spend('stepMs');
       const answer = read(request);
-      return answer instanceof Uint8Array ? answer : recordingAnswer(answer, spend);
+      return isBytes(answer) ? answer : recordingAnswer(answer, spend);
     },
   };
 }

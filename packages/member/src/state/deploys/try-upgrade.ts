@@ -1,7 +1,8 @@
+import { isPromise } from '@quorate/interface/internal';
 import type { TrialResult } from '@quorate/replica/internal';
 import { isPlain, plainProblem } from '../plain-data.ts';
 import { plainHash } from '../plain-hash.ts';
-import { isPromise, textOf } from '../plain-values.ts';
+import { textOf } from '../plain-values.ts';
 import type { StateDefinition } from '../state-definition.ts';
 
 export interface Upgrade<State extends object> {
@@ -49,7 +50,7 @@ function* problemOf<State extends object>(
       const result: unknown = definition.upgrade?.(copy, version);
       if (isPromise(result)) {
         // The refusal below reports this function. Unhandled, its rejection would end the process.
-        (result as PromiseLike<unknown>).then(undefined, () => undefined);
+        result.then(undefined, () => undefined);
         return `upgrade(state, ${version}) returned a promise, but must be synchronous.`;
       }
       if (isNewState(result, copy, copies))

@@ -1,7 +1,7 @@
 import { decodeText } from '@quorate/interface';
 import type { Stamp, StateMachine } from '@quorate/interface';
+import { isPromise } from '@quorate/interface/internal';
 import type { PatchedState } from '../mutations/patched-state.ts';
-import { isPromise } from '../plain-values.ts';
 import type { Output, StateDefinition } from '../state-definition.ts';
 import { plainSize } from './plain-size.ts';
 import { tryWithLessStack } from './stack-trial.ts';
@@ -29,7 +29,7 @@ export function plainGuards<State extends object, Command>(
     const draft = new StateDraft(current());
     const reply = definition.apply(draft.state, JSON.parse(decodeText(command) ?? '') as Command, stamp, discard);
     // An async function is reported when the command is applied. Unhandled, its rejection here would end the process first.
-    if (isPromise(reply)) (reply as PromiseLike<unknown>).then(undefined, () => undefined);
+    if (isPromise(reply)) reply.then(undefined, () => undefined);
     return draft;
   };
   let bytes = 0;

@@ -1,10 +1,10 @@
 import { argumentError, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
-import { fieldsOf } from '@quorate/interface/internal';
+import { fieldsOf, isError, isPromise } from '@quorate/interface/internal';
 import type { CallMeter } from '../memory/call-meter.ts';
 import { plainSize } from '../memory/plain-size.ts';
 import { isStackOverflow } from '../memory/stack-trial.ts';
-import { checkPlain, isError, isPromise, textOf } from '../plain-values.ts';
+import { checkPlain, textOf } from '../plain-values.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { recordWrites } from './draft/record-writes.ts';
 import { encodingSize } from './draft/value-sizes.ts';
@@ -64,7 +64,7 @@ export function runMutation(
       const reply = definition.apply(draft, command, stamp, { emit });
       if (isPromise(reply)) {
         // The caller is told below. Unhandled, a rejection would end the process.
-        (reply as PromiseLike<unknown>).then(undefined, () => undefined);
+        reply.then(undefined, () => undefined);
         throw new TypeError('a mutation must be synchronous, but returned a promise');
       }
       if (reply !== undefined) encodeReply(reply);

@@ -1,4 +1,4 @@
-import { argumentError, encodeText, isFailure } from '@quorate/interface';
+import { argumentError, encodeText, isBytes, isFailure } from '@quorate/interface';
 import type { Checkpoint, CheckpointExport, DurableState, Failure, SnapshotReader, StateMachine } from '@quorate/interface';
 import { createFor } from '../../engines/machine-factory.ts';
 import type { StateMachineFactory } from '../../engines/machine-factory.ts';
@@ -65,7 +65,7 @@ export class EngineCopies {
     const machine = createFor(this.factory, name);
     const engine = engineOf(machine);
     const found = now(engine, 'open', (done) => engine.open({ key, onPressure() {}, onFailure: raise }, done));
-    if ((found instanceof Uint8Array ? 'stored' : found) === expected) {
+    if ((isBytes(found) ? 'stored' : found) === expected) {
       this.copies.set(name, machine);
       return machine;
     }

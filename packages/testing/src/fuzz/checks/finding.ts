@@ -1,3 +1,4 @@
+import { isPromise } from '@quorate/interface/internal';
 import type { InvariantName } from '@quorate/simulator';
 
 /** A failed check. It is thrown inside the checks, and becomes a violation of the run. */
@@ -28,9 +29,9 @@ export function check(invariant: InvariantName, what: string, run: () => unknown
 
 /** Throws a {@link Finding} if the user's code returned a promise, because nothing in a run can wait for one. */
 export function refusePromise(invariant: InvariantName, what: string, result: unknown): void {
-  if (!(result instanceof Promise)) return;
+  if (!isPromise(result)) return;
   // The finding already reports this call, so its rejection must not end the process as well.
-  result.catch(() => undefined);
+  result.then(undefined, () => undefined);
   throw new Finding(invariant, `${what} returned a promise, but must be synchronous`);
 }
 
