@@ -1,4 +1,4 @@
-import { readFileSync, renameSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeHost } from '@quorate/host/node';
 import { failure } from '@quorate/interface';
@@ -132,4 +132,43 @@ test.each([false, true])('a corrupt block is damage of the whole node, with self
   await expect.poll(() => failed.length + logged.filter((text) => text.endsWith('Replace the node.')).length, slow).toBe(1);
   expect([failed, metric(node, 'damage_found_total')]).toEqual(selfRepair ? [['E_DATA_DAMAGED'], 0] : [[], 1]);
   await Promise.allSettled([node.close()]);
+});
+
+test.each([
+  ['its whole directory keeps its groups for a local backup', '', []],
+  ['only its database ends', 'engine', ['E_DATA_DAMAGED']],
+])('a node that loses %s', slow, async (_, part, expected) => {
+  const [directory, failures, timers] = [join(scratch(), 'data'), [] as string[], [] as (() => void)[]];
+  const real = nodeHost();
+  // The test decides when the wait for the storage's verdict is over.
+  let isFailing = false;
+  const at: typeof real.at = (ms, run) => (isFailing ? (timers.push(run), { cancel() {} }) : real.at(ms, run));
+  const engine = rocksdb();
+  const watched: RecordEngine = {
+    ...engine,
+    open: (request) =>
+      engine.open({ ...request, onFailure: (failed) => ((isFailing = true), request.onFailure(failed), (isFailing = false)) }),
+  };
+  const counter = { name: 'counter', initial: { total: 0 }, apply: (state: { total: number }) => ++state.total };
+  let hasWithdrawn = false;
+  const node = await open(directory, await membersOf('n1'), {
+    engine: watched,
+    host: { ...real, at },
+    machines: { counter },
+    onEvent: ({ text = '' }) => (hasWithdrawn ||= text.includes('E_DISK_STALLED')),
+    onFailure: ({ code }: { code: string }) => failures.push(code),
+  });
+  await (await node.createGroup('counter', { machine: 'counter' })).execute(1);
+  const space = await node.createSpace('texts', { records: 'text' });
+  rmSync(join(directory, 'engine'), { recursive: true, maxRetries: 5 });
+  // The database notices only when it needs a new file.
+  for (let i = 0; timers.length === 0; i++) await space.execute(`k${i}`, textOf(`${i}`, 200_000)).catch(() => undefined);
+  if (part === '') rmSync(directory, { recursive: true, maxRetries: 5 });
+  await expect.poll(() => hasWithdrawn).toBe(part === '');
+  timers[0]?.();
+  if (part === '')
+    expect(await node.backupGroup('counter', join(scratch(), 'saved'), { consistency: 'local' })).toMatchObject({ ordinal: 1 });
+  await expect.poll(() => failures).toEqual(expected);
+  // The database cannot be flushed any more.
+  await node.close({ timeoutMs: 100 }).catch(({ code }) => expect(code).toBe('E_DATA_DAMAGED'));
 });

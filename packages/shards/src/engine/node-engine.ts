@@ -19,6 +19,8 @@ const markerMember = 2 ** 48 - 1;
 const [fullBytes, resumeBytes] = [4 * 1024 * 1024, 16 * 1024 * 1024];
 /** A batch takes up to half of this, and the database holds several copies of it while it commits. */
 const overlayBytes = 32 * 1024 * 1024;
+/** The time within which the storage notices a missing journal. */
+const proofMs = 4000;
 
 interface Setup {
   readonly host: Host;
@@ -47,6 +49,7 @@ export class NodeEngine {
   private isFull = false;
   private closing: Done[] = [];
   private isDamaged = false;
+  private failing: { cancel(): void } | undefined;
   /** Logs damage and counts it, if the node runs a scrub. */
   private reportScrub: ((event: ScrubEvent) => void) | undefined;
 
@@ -150,10 +153,9 @@ export class NodeEngine {
     invariant(this.store === undefined, 'the database must be closed');
     if (isReadOnly && !this.isMarked()) return done();
     const mode = isReadOnly ? 'read' : this.isMarked() ? 'write' : 'create';
-    const { journal } = this.inner;
     const warn = (text: string): void => this.shards?.node.log('warn', text);
     return this.locate(done, (directory) => {
-      this.openDatabase({ directory, owner, mode, warn, onFailure: (failed) => journal.onFailure(failed) }, (database) => {
+      this.openDatabase({ directory, owner, mode, warn, onFailure: (failed) => this.failed(failed) }, (database) => {
         if (isFailure(database)) return done(database);
         const stale = isReadOnly ? undefined : staleDatabase(database, this.inner);
         if (stale !== undefined) return database.close((unclosed) => done(unclosed ?? stale));
@@ -176,6 +178,22 @@ export class NodeEngine {
       if (isFailure(record) || record?.assigned === undefined) done(database);
       else done(engine.setAside(request.directory, record.lastCopy !== undefined) ?? engine.open(request));
     });
+  }
+
+  /**
+   * A failure of the database ends the node, unless the journal has vanished together with the database's files: the node's groups then
+   * live only in its memory. The storage needs a few seconds to prove that, and the node ends once the journal is in its place.
+   */
+  private failed(problem: Failure): void {
+    const { host } = this.setup;
+    const { journal } = this.inner;
+    if (!/no such file/iu.test(problem.text)) return journal.onFailure(problem);
+    const decide = (): void => {
+      this.failing = undefined;
+      if (this.shards?.node.directoryReplica.hooks?.diskStall?.lacksJournal === true) this.failed(problem);
+      else journal.onFailure(problem);
+    };
+    if (this.store !== undefined) this.failing ??= host.at(host.monotonicMs() + proofMs, decide);
   }
 
   /** Replacing the replica that has met a corrupt file leaves that file, and the first compaction that reads it ends the database's use. */
@@ -219,6 +237,8 @@ export class NodeEngine {
       });
     [this.store, this.database] = [undefined, undefined];
     this.scrub?.stop();
+    this.failing?.cancel();
+    this.failing = undefined;
     database?.stopWaiting();
     if (store === undefined) closeStorage();
     else store.close(closeStorage);
