@@ -5,7 +5,6 @@ import type { Components } from './components.ts';
 import { ControlPlane } from './control-plane.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { CoreDriver } from './core-driver.ts';
-import { stalledReason } from './disk-health/disk-health.ts';
 import type { JournalWatch } from './disk-health/journal-watch.ts';
 import type { Divergence } from './divergence/divergence.ts';
 import { entriesBetween } from './eras/era.ts';
@@ -155,7 +154,7 @@ export class Turn<M> {
     reads.expire(now);
     control.begin(now);
     control.visit(control.transfers, now);
-    if (member.diskHealth.isStalled) links.endAll(stalledReason);
+    if (member.diskHealth.isStalled) links.endAll(member.diskHealth.linkReason);
     links.proceed(now);
     if (now >= driver.nextDeadlineMs()) member.step({ type: 'wake' });
     control.visit(control.beforeCommands, now);

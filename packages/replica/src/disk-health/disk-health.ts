@@ -17,12 +17,14 @@ const minCheckMs = 400;
 const queueWarningEveryMs = 60_000;
 
 /** The reason with which a member closes and refuses links while its disk is stalled. */
-export const stalledReason = 'E_DISK_STALLED: the disk of the refusing end does not complete writes. Check that disk.';
+const stalledReason = 'E_DISK_STALLED: the disk of the refusing end does not complete writes. Check that disk.';
+const missingReason = 'E_DISK_STALLED: the journal of the refusing end was deleted or moved. Read its log before you stop it.';
 /** The text with which it refuses calls. Their code is `E_NO_LEADER`, at which all clients turn to another member. */
 const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
 const missingAdvice = 'the journal of this member was deleted or moved, so it follows no leader. Ask another member.';
 const missingRemedy =
-  'Move the directory back if it still exists. Otherwise, unless other members still serve, take a backup with the consistency "local" before this process ends, because its memory may hold the last copy.';
+  'Do not stop this process, because its memory may hold the last copy. Move the directory back if it still exists. If no quorum is left, ' +
+  'take a local backup at every member, and restore the most advanced one. The manual has the steps, under "A deleted data directory".';
 
 type Target = Pick<DiskHealth<unknown>, 'report' | 'rank'> & {
   slowUntilMs?: number;
@@ -98,8 +100,18 @@ export class DiskHealth<M> {
    * too, which stops their leader tasks.
    */
   get refusal(): string | undefined {
-    if (this.journalTarget.lacksJournal === true) return missingAdvice;
+    if (this.isJournalMissing) return missingAdvice;
     return this.isStalled ? stalledAdvice : undefined;
+  }
+
+  /** Like `lacksJournal`, but also true for the other replicas of a node. */
+  get isJournalMissing(): boolean {
+    return this.journalTarget.lacksJournal === true;
+  }
+
+  /** The reason for closing and refusing links while this member has withdrawn. */
+  get linkReason(): string {
+    return this.lacksJournal ? missingReason : stalledReason;
   }
 
   /** Withdraws the member while a restart would not find its journal. Called once the member runs. */

@@ -14,7 +14,6 @@ import type {
 } from '@quorate/interface';
 import { advice, majority } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
-import { stalledReason } from '../disk-health/disk-health.ts';
 import type { Features } from '../features/features.ts';
 import { announces, mayDiffer, withFeatures } from '../features/hello-features.ts';
 import { MemberStop } from '../member-stop.ts';
@@ -198,7 +197,7 @@ export class PeerAdmission<M> {
     if (hello.role === 'client' && hello.presence !== undefined) return undefined;
     if (hello.role !== listener) return wrongListenerRefusal(listener, hello.role);
     if (listener === 'client') return undefined;
-    return this.memberProblem(hello) ?? (this.member.diskHealth.isStalled ? stalledReason : undefined);
+    return this.memberProblem(hello) ?? (this.member.diskHealth.isStalled ? this.member.diskHealth.linkReason : undefined);
   }
 
   private memberProblem(hello: Hello): string | undefined {
