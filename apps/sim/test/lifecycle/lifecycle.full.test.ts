@@ -1,10 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Storage } from '@quorate/interface';
 import { afterAll, describe, expect, test } from 'vitest';
 import { simProgram } from '../../src/cli/sim-program.ts';
 import { lifecyclePlan } from '../../src/lifecycle/lifecycle-plan.ts';
 import type { ClusterSetup } from '../../src/lifecycle/cluster.ts';
+import type { Program } from '../../src/lifecycle/programs.ts';
 import { runLifecycle } from '../../src/lifecycle/run-lifecycle.ts';
 import { protocolNamed } from '../../src/protocols.ts';
 import { anySubjectOf, runPlan } from '../../src/subject.ts';
@@ -13,7 +15,7 @@ import { inlineExecutor } from '../fixtures/inline-executor.ts';
 import { runLifecycleSeeds } from '../fixtures/lifecycle-seeds.ts';
 
 // A seed keeps the faults with which it was found.
-const [fileFaults, laterFaults] = [/-files/u, /-files|change-protocol|seal|new-era/u];
+const [movedFiles, fileFaults, laterFaults] = [/move-files/u, /-files/u, /-files|change-protocol|seal|new-era/u];
 
 // The mutants `sim-lifecycle-*` undo the rule that each of these seeds needs.
 test.each([
@@ -84,6 +86,25 @@ test.each([
   120_000,
 );
 
+test.each([
+  ['no local backup has', (program: Program): Program => ({ ...program, backUp: () => Promise.resolve([]) }), undefined],
+  ['gives up the state in its memory', (program: Program): Program => program, { code: 'E_DISK_MISSING', text: 'no files' }],
+])('without data directories, the checks notice that %s', { timeout: 120_000 }, async (words, change, failure) => {
+  const open: ClusterSetup['open'] = (launch, _, usual) => {
+    const { storage, onFailure } = launch.options as { storage: Required<Storage>; onFailure: (failure: object) => void };
+    if (failure !== undefined)
+      storage.watchFiles = (
+        (watch) => () =>
+          watch(() => onFailure(failure))
+      )(storage.watchFiles.bind(storage));
+    return usual(launch).then(change);
+  };
+  const nodeActions = [1, 2, 3, 4, 5, 6].map((id) => ({ id, atMs: 6000 * id, kind: 'move-files', forMs: 0 }));
+  const setup = { protocol: protocolNamed('raft') ?? expect.unreachable(), onNodes: false, open };
+  const { report } = await runLifecycle(setup, { ...lifecyclePlan(1, 40, false), nodeActions });
+  expect(report.violations).toMatchObject([{ invariant: 'copies-kept', text: expect.stringContaining(words) }]);
+});
+
 test('a state that differs between members ends the run', { timeout: 120_000 }, async () => {
   const open: ClusterSetup['open'] = (launch, _, usual) => {
     const { name } = launch.options as { name: string };
@@ -110,20 +131,20 @@ test('no fault harms a volume while files are misplaced', async () => {
 });
 
 test('an added member that has lost only its identity file repairs itself', { timeout: 120_000 }, async () => {
-  expect(await runLifecycleSeeds('raft', 'lifecycle', [810_020])).toContain('fault: delete-files');
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [810_020], movedFiles)).toContain('fault: delete-files');
 });
 
 test('an added member with a corrupt genesis and half a log does not count itself as removed', { timeout: 120_000 }, async () => {
-  expect(await runLifecycleSeeds('zab', 'lifecycle', [1118])).toContain('old data set aside');
+  expect(await runLifecycleSeeds('zab', 'lifecycle', [1118], movedFiles)).toContain('old data set aside');
 });
 
 test('the advice helps a new machine to whose empty volume another member has written', { timeout: 120_000 }, async () => {
-  expect(await runLifecycleSeeds('raft', 'lifecycle', [840_085])).toContain('volumes swapped');
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [840_085], movedFiles)).toContain('volumes swapped');
 });
 
 test('the checks follow a member that repairs itself on a swapped volume', { timeout: 120_000 }, async () => {
   const marks = ['volumes swapped', 'operator replaced a machine'];
-  expect(await runLifecycleSeeds('zab', 'lifecycle', [2395])).toEqual(expect.arrayContaining(marks));
+  expect(await runLifecycleSeeds('zab', 'lifecycle', [2395], movedFiles)).toEqual(expect.arrayContaining(marks));
 });
 
 test('nodes repair themselves', { timeout: 120_000 }, async () => {
@@ -149,7 +170,7 @@ test('the checks follow a volume that is wiped after its damage was recorded', {
 
 test('the checks follow a replica that fails late on a stale engine', { timeout: 120_000 }, async () => {
   const marks = ['stale copy put back', 'operator mounted the right volume'];
-  expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [1095])).toEqual(expect.arrayContaining(marks));
+  expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [1095], movedFiles)).toEqual(expect.arrayContaining(marks));
 });
 
 test('the checks follow a volume that is damaged on another machine', { timeout: 120_000 }, async () => {

@@ -56,6 +56,12 @@ test('any service backs up a directory, verifies, inspects and restores', async 
   expect(decodeText(await member.read(new Uint8Array(0)))).toBe('["one"]');
 });
 
+test('inspect shows the number of commands beside the facts that a service names', async () => {
+  const { file } = await setUp();
+  const service = { ...registerService, backup: { describe: () => ({ values: 1 }) } };
+  expect(await run(['inspect', file('online'), '--json'], service)).toMatch(/"commands":[1-9],"values":1/u);
+});
+
 test('a download that is cut off leaves no file', async () => {
   const { file } = await setUp();
   const downloading = (bytes: Uint8Array): ServiceDefinition => {

@@ -303,6 +303,18 @@ describe('a write that is synced in the same job', () => {
     await expect(sync()).rejects.toThrow('cannot fdatasync');
   });
 
+  it('leaves the event loop for the sync of many small writes, even on a fast disk', async () => {
+    const threads = localThreads();
+    const disk = nodeDisk({ syncLimits: fast });
+    const { directory } = await settled(disk);
+    const file = await ask<number>((done) => disk.open(`${directory}/file`, 'create', done));
+    for (const offset of [0, 300_000]) await ask((done) => disk.write(file, offset, [new Uint8Array(300_000)], done));
+    expect(threads).toEqual([]);
+    await ask((done) => disk.sync(file, done));
+    disk.close(file);
+    expect(threads[0]?.jobs[0]).toMatchObject({ name: 'fdatasync' });
+  });
+
   it('answers only the next sync', async () => {
     const { write, sync, syncs } = await openFile();
     await write(600_000, true);

@@ -275,6 +275,14 @@ describe.skipIf(process.platform === 'win32')('a journal', () => {
   });
 });
 
+it('an existing directory gets no .gitignore because its listing has failed', async () => {
+  const [directory, disk] = [scratch(), nodeDisk()];
+  fs.mkdirSync(directory);
+  vi.spyOn(disk, 'list').mockImplementationOnce((_, done) => done(failure('E_DISK_IO', 'no listing', 74)));
+  await watched({ directory, disk, reserve: false });
+  expect(fs.readdirSync(directory)).not.toContain('.gitignore');
+});
+
 // Only Linux uses a lease.
 describe.runIf(process.platform === 'linux')('a journal on shared storage', () => {
   async function leased() {
@@ -297,6 +305,20 @@ describe.runIf(process.platform === 'linux')('a journal on shared storage', () =
     await check();
     await written;
     expect(reports).toEqual(['E_DISK_MISSING', undefined]);
+  });
+
+  it('acknowledges nothing once a renewal has missed its lock, although the lease has not run out', async () => {
+    const { append, check, move, moveBack } = await leased();
+    const exists = vi.spyOn(fs, 'existsSync');
+    move();
+    await expect.poll(() => exists.mock.calls.length).toBeGreaterThan(0);
+    const durable = vi.fn<() => void>();
+    const written = append().then(durable);
+    await check();
+    expect(durable).not.toHaveBeenCalled();
+    moveBack();
+    await expect.poll(() => check().then(() => durable.mock.calls.length)).toBe(1);
+    await written;
   });
 
   it.each([
