@@ -584,6 +584,9 @@ importers:
       '@quorate/codec-protobuf':
         specifier: workspace:^
         version: link:../../packages/codec-protobuf
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../../packages/conformance
       '@quorate/groups':
         specifier: workspace:^
         version: link:../../packages/groups
@@ -627,7 +630,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/storage-file
       '@quorate/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/testing
     devDependencies:
       '@quorate/multi-paxos':

@@ -21,6 +21,7 @@ export { readRestoreMember } from './offline/command-flags.ts';
 export { partsProblems } from './parts/check-parts.ts';
 export { PartError, checkedPart, createProtocol } from './parts/create-parts.ts';
 export { fieldProblems, isFunction, isObject, isOneOf, shown, type FieldRule } from './parts/field-rules.ts';
+export { importParts } from './parts/parts-file.ts';
 export { servicePartsOf } from './parts/service-parts.ts';
 export { saveTo } from './backup/embedded-backups.ts';
 export { readSpaceBackup, withSpaceBackup, type SpaceBackup } from './backup/read-space-backup.ts';

@@ -14,7 +14,7 @@ export const fixedLeaderCodec = {
   decode(head) {
     try {
       /** @type {Message} */
-      const message = JSON.parse(decodeText(head) ?? '');
+      const message = JSON.parse(decodeText(head) ?? '', wholeNumbersOnly);
       const read =
         message.kind === 'offer' ? { ...message, meta: { ...message.meta, core: Uint8Array.from(message.meta.core) } } : message;
       return isWellFormed(read, []) ? read : undefined;
@@ -23,3 +23,14 @@ export const fixedLeaderCodec = {
     }
   },
 };
+
+/**
+ * Refuses the numbers that JSON allows, but no member sends.
+ *
+ * @param {string} key
+ * @param {unknown} value
+ */
+function wholeNumbersOnly(key, value) {
+  if (typeof value !== 'number' || (Number.isSafeInteger(value) && !Object.is(value, -0))) return value;
+  throw new RangeError(`${key} is not a whole number`);
+}

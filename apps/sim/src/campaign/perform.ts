@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { ConsensusError, invariant } from '@quorate/interface';
 import { runScenario } from '@quorate/playground';
 import type { Plan } from '@quorate/simulator';
+import { performStep } from '../check/perform-step.ts';
 import { loadConfig } from '../config.ts';
 import type { Config } from '../config.ts';
 import { injectedBugNamed } from '../injected-bugs/catalogue.ts';
@@ -31,6 +32,7 @@ export async function perform(task: Task): Promise<Answer> {
     invariant(protocol !== undefined && bug !== undefined, 'the protocol and the injected bug must be known ones');
     return { kind: 'injected-bug', report: detectInjectedBug(protocol, bug) };
   }
+  if (task.kind === 'check') return performStep(task);
   if (task.kind === 'scenario') return performScenario(task);
   const subject = anySubjectOf(task, task.config === undefined ? undefined : await configAt(task.config));
   if (task.kind === 'seed') return performSeed(subject, task);

@@ -1,12 +1,13 @@
 import type { Recording, Scenario } from '@quorate/playground';
 import type { FaultKind, InvariantName, Plan, SimulationResult, Violation } from '@quorate/simulator';
+import type { CheckAnswer, CheckTask } from '../check/check-task.ts';
 import type { CoverageCounts } from '../coverage.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
 import type { SubjectNames } from '../subject.ts';
 import type { DrawnFaults } from './drawn-faults.ts';
 
 /** One piece of work for a thread, as plain data. */
-export type Task = SeedTask | InjectedBugTask | PlanTask | ScenarioTask;
+export type Task = SeedTask | InjectedBugTask | PlanTask | ScenarioTask | CheckTask;
 
 /** Runs one seed and checks its result. */
 export interface SeedTask extends SubjectNames {
@@ -42,7 +43,7 @@ export interface ScenarioTask {
 }
 
 /** The result of a task. */
-export type Answer = SeedAnswer | InjectedBugAnswer | PlanAnswer | ScenarioAnswer;
+export type Answer = SeedAnswer | InjectedBugAnswer | PlanAnswer | ScenarioAnswer | CheckAnswer;
 
 /** The result of one seed. Only totals and failures are kept. */
 export interface SeedAnswer {

@@ -13,6 +13,8 @@ const baseTimeoutMs = 60_000;
 const timeoutPerSecondMs = 5000;
 /** A virtual second of a heavy workload can take over two real ones on an idle machine. */
 const heavyFactor = 10;
+/** A single call of a core takes microseconds. One that takes this much CPU time hangs. */
+const coreCallMs = 5000;
 const checkMs = 1000;
 /** Each check counts for at least this long, so that a thread that is blocked in the kernel times out too. */
 const minChargeMs = 20;
@@ -50,9 +52,14 @@ export class WorkerPool implements Executor {
         else void worker.terminate();
         resolve(answer);
       };
-      const timer = this.watch(worker, limitMs, () =>
-        settle(failed(task, `the run did not finish within ${limitMs / 1000} s of CPU time`), false),
-      );
+      const hangs = hangDetector(task);
+      let leftMs = limitMs;
+      const timer = this.watch(worker, (usedMs) => {
+        leftMs -= usedMs;
+        if (leftMs <= 0) settle(failed(task, `the run did not finish within ${limitMs / 1000} s of CPU time`), false);
+        else if (hangs(usedMs))
+          settle(failed(task, `a call of the core did not end within ${coreCallMs / 1000} s of CPU time`), false);
+      });
       this.busy.set(worker, (answer) => settle(answer, false));
       const answered = (answer: Answer): void => settle(answer, true);
       const threw = (error: Error): void => settle(failed(task, error.stack ?? error.message), false);
@@ -69,20 +76,36 @@ export class WorkerPool implements Executor {
   }
 
   /**
-   * Calls `expire` once a thread has worked or idled for `limitMs`. Its waits for a core do not count, so that a busy machine fails no seed.
+   * Tells `charge` regularly for how long a thread has worked or idled. Its waits for a core do not count, so that a busy machine fails no seed.
    * Node 20 reports the CPU time only of the whole process, which the busy threads share equally.
    */
-  private watch(worker: Worker, limitMs: number, expire: () => void): NodeJS.Timeout {
-    let leftMs = limitMs;
+  private watch(worker: Worker, charge: (usedMs: number) => void): NodeJS.Timeout {
     let before = timesOf(worker);
     return setInterval(() => {
       const now = timesOf(worker);
       const usedMs = (now.cpuMs - before.cpuMs) / this.busy.size + now.idleMs - before.idleMs;
       before = now;
-      leftMs -= Math.min(checkMs, Math.max(minChargeMs, usedMs));
-      if (leftMs <= 0) expire();
+      charge(Math.min(checkMs, Math.max(minChargeMs, usedMs)));
     }, checkMs);
   }
+}
+
+/** Returns a function that adds up the time of a task, and says whether its thread has been in one call of a core for too long. */
+function hangDetector(task: Task): (usedMs: number) => boolean {
+  let call: number | undefined;
+  let callMs = 0;
+  return (usedMs) => {
+    const before = call;
+    call = runningCall(task);
+    callMs = call !== undefined && call === before ? callMs + usedMs : 0;
+    return callMs >= coreCallMs;
+  };
+}
+
+/** Returns the pulse of a step of `check`, if its thread is in a call of the core. */
+function runningCall(task: Task): number | undefined {
+  const pulse = task.kind === 'check' && task.pulse !== undefined ? Atomics.load(task.pulse, 0) : 0;
+  return pulse % 2 === 0 ? undefined : pulse;
 }
 
 function timesOf(worker: Worker): { cpuMs: number; idleMs: number } {
@@ -96,6 +119,11 @@ function failed(task: Task, text: string): Answer {
       return failedSeed(task, text);
     case 'plan':
       return { kind: 'plan', violations: [{ invariant: 'process', text, atMs: 0 }] };
+    case 'check': {
+      const hungAt = runningCall(task);
+      const finding = { property: 'A core and its codec never hang, and never end their thread.', text, hangs: true };
+      return { kind: 'check', finding, ...(hungAt !== undefined && { hungAt }) };
+    }
     case 'scenario':
       return { kind: 'scenario', problem: text };
     default:

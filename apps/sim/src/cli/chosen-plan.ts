@@ -1,8 +1,9 @@
 import type { FlagValue } from '@quorate/server/service';
 import type { Plan } from '@quorate/simulator';
+import { loadCore } from '../check/core-under-test.ts';
 import type { Config } from '../config.ts';
 import { readPlanFile } from '../shrink/plan-file.ts';
-import { anySubjectOf } from '../subject.ts';
+import { anySubjectOf, serviceSubject } from '../subject.ts';
 import type { AnySubject } from '../subject.ts';
 
 /** The plan that `replay` or `shrink` runs: that of a seed, of a file, or of a config's `replay`. */
@@ -25,6 +26,7 @@ export async function chosenPlan(
   config: Config | undefined,
 ): Promise<ChosenPlan | Refusal> {
   const path = String(values.get('plan'));
+  if (values.has('parts') && values.get('parts') !== '') return planOfCheck(path, String(values.get('parts')));
   if (path !== '') return planOfFile(path, values.get('workload'), config);
   if (config !== undefined && !values.has('seed')) return planOfReplay(config);
   const seed = Number(values.get('seed'));
@@ -44,6 +46,14 @@ function planOfFile(path: string, workload: FlagValue | undefined, config: Confi
   const chosen = { subject: anySubjectOf(file, config), plan: file.plan };
   if (file.unknown.length === 0) return chosen;
   return { ...chosen, note: `${path}: ignoring fields that this version does not know: ${file.unknown.join(', ')}` };
+}
+
+async function planOfCheck(path: string, parts: string): Promise<ChosenPlan | Refusal> {
+  const core = await loadCore({ parts });
+  if ('problem' in core) return { ...core, exit: 65 };
+  const file = readPlanFile(path, undefined, [core.protocol.name]);
+  if ('problem' in file) return file;
+  return { subject: serviceSubject(await core.protocolFor(file.plan), file.workload), plan: file.plan };
 }
 
 async function planOfReplay(config: Config): Promise<ChosenPlan | Refusal> {

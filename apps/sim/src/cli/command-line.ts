@@ -4,13 +4,22 @@ import { lifecycleNames, lifecycleSeconds } from '../lifecycle/lifecycle-plan.ts
 import { runsOnNodes } from '../nodes/node-plan.ts';
 import { serviceNamed } from '../services.ts';
 import { parseShard } from '../campaign/shard.ts';
-import { campaignFlags, highestSeed, mergeFlags, replayFlags, runFlags, shrinkFlags, viewFlags } from './flag-tables.ts';
+import {
+  campaignFlags,
+  checkFlags,
+  highestSeed,
+  mergeFlags,
+  replayFlags,
+  runFlags,
+  shrinkFlags,
+  viewFlags,
+} from './flag-tables.ts';
 
 const exits =
   'Exit codes: 0 clean; 1 an invariant was violated, the injected bug was not detected, or too many history checks were inconclusive; 64 invalid command line; 65 or 74 invalid or unreadable plan, config or reports; 130 interrupted.';
 
 /** The name of a subcommand: the first word of a command line. */
-export type CommandName = 'run' | 'campaign' | 'replay' | 'view' | 'shrink' | 'merge';
+export type CommandName = 'run' | 'check' | 'campaign' | 'replay' | 'view' | 'shrink' | 'merge';
 
 const commands: Readonly<Record<CommandName, Subcommand>> = {
   run: {
@@ -78,6 +87,18 @@ const commands: Readonly<Record<CommandName, Subcommand>> = {
       'Example: quorate-sim merge shard-0.json shard-1.json',
     ],
   },
+  check: {
+    flags: checkFlags,
+    description: 'tests a core and its codec with the conformance suites, the bounded exploration and simulated clusters',
+    notes: [
+      'The work is the same on every machine, and takes about two minutes on two cores. It stops at the first failure.',
+      'A failure names the broken property, the shortest run that was found, a command that repeats it, and its trace.',
+      'Exit codes: 0 clean; 1 a property was broken, or the checks were inconclusive; 64 invalid command line; 65 or 74 invalid or missing module; 130 interrupted.',
+      '',
+      'Example: quorate-sim check --parts my-protocol.mjs',
+      'Example: quorate-sim check --protocol raft --effort 10',
+    ],
+  },
 };
 
 const program = {
@@ -131,8 +152,9 @@ export function parseCommandLine(argv: readonly string[], version: string): Comm
   };
 }
 
-// The flag parser rejects an empty default for an integer, so substitute a valid one. The given value overrides it.
+// The flag parser rejects an empty default for an integer or a choice, so substitute a valid one. The given value overrides it.
 function withDefault(flag: FlagDefinition): FlagDefinition {
+  if (flag.kind === 'choice' && flag.default === '') return { ...flag, default: flag.choices?.[0] ?? '' };
   return flag.kind === 'integer' && flag.default === '' ? { ...flag, default: String(flag.min ?? 0) } : flag;
 }
 
@@ -144,8 +166,20 @@ function viewProblems(runs: readonly string[], given: ReadonlySet<string>): stri
     : [`E_FLAG_CONFLICT: --${flag} belongs to a seed or plan, and cannot be combined with a link or lesson. Remove one of them.`];
 }
 
+function checkProblems(values: ReadonlyMap<string, FlagValue>, given: ReadonlySet<string>): string[] {
+  if (given.has('parts') && given.has('protocol'))
+    return ['E_FLAG_CONFLICT: --protocol cannot be combined with --parts, which has its own core. Remove one of them.'];
+  if (values.get('parts') === '' && !given.has('protocol'))
+    return ['E_FLAG_MISSING: check needs either --parts FILE or --protocol NAME.'];
+  const idle = given.has('repeat') ? ['effort', 'trace-dir', 'report', 'json'].filter((flag) => given.has(flag)) : [];
+  return idle.map((flag) => `E_FLAG_CONFLICT: --${flag} cannot be combined with --repeat, which prints one trace. Remove it.`);
+}
+
 function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue>, given: ReadonlySet<string>): string[] {
   if (name === 'merge') return [];
+  if (name === 'check') return checkProblems(values, given);
+  if (given.has('parts') && (!given.has('plan') || given.has('config')))
+    return ['E_FLAG_CONFLICT: view takes --parts only with the --plan of a failed check, and without --config.'];
   if (given.has('config') && given.has('workload'))
     return ['E_FLAG_CONFLICT: --workload cannot be combined with --config, which has its own workload. Remove one of them.'];
   if (given.has('config') && given.has('quiesce'))

@@ -55,6 +55,19 @@ const config: FlagDefinition = {
   placeholder: 'FILE',
   help: 'a module whose default export is the argument of fuzz: tests your own state, with its settings as the defaults',
 };
+const parts: FlagDefinition = {
+  name: 'parts',
+  kind: 'text',
+  default: '',
+  placeholder: 'FILE',
+  help: 'a module whose default export has your core and codec, as for the flag of the same name of the services',
+};
+const traceDirectory: FlagDefinition = {
+  name: 'trace-dir',
+  kind: 'text',
+  default: '',
+  help: 'folder for the traces and plans of failures; by default a new temporary folder',
+};
 const output: readonly FlagDefinition[] = [
   { name: 'report', kind: 'text', default: '', help: 'also write the report to this file, as JSON' },
   { name: 'json', kind: 'switch', default: 'false', help: 'write the report to stdout as JSON' },
@@ -110,12 +123,31 @@ export const runFlags: readonly FlagDefinition[] = [
   },
   { name: 'shrink', kind: 'switch', default: 'false', help: 'shrink the first failure of each invariant' },
   budget,
+  traceDirectory,
+  ...output,
+];
+
+/** The flags of `check`. */
+export const checkFlags: readonly FlagDefinition[] = [
+  parts,
+  { ...protocol, default: '', help: 'a built-in core to check, instead of --parts' },
   {
-    name: 'trace-dir',
+    name: 'effort',
+    kind: 'integer',
+    default: '1',
+    min: 1,
+    max: 1000,
+    help: 'multiplies the number of seeds and random placements, and so roughly the time',
+  },
+  {
+    name: 'repeat',
     kind: 'text',
     default: '',
-    help: 'folder for the traces and plans of failures; by default a new temporary folder',
+    placeholder: 'RUN',
+    help: 'perform only this run, as a failure has printed it, and write its trace to stdout',
   },
+  jobs,
+  traceDirectory,
   ...output,
 ];
 
@@ -170,6 +202,7 @@ export const replayFlags: readonly FlagDefinition[] = [
 /** The flags of `view`. */
 export const viewFlags: readonly FlagDefinition[] = [
   ...oneRun,
+  { ...parts, help: 'the module that check was given, to show the --plan of its failure' },
   { name: 'port', kind: 'integer', default: '0', min: 0, max: 65_535, help: 'the port on 127.0.0.1; 0 chooses a free one' },
 ];
 

@@ -2,6 +2,7 @@ import type { Executor } from '../campaign/task.ts';
 import { loadConfig } from '../config.ts';
 import { benchSystems, ownSystems } from '../view/bench-systems.ts';
 import { campaignCommand } from './campaign-command.ts';
+import { checkCommand } from './check-command.ts';
 import type { CommandInput, CommandIo } from './command-io.ts';
 import { parseCommandLine } from './command-line.ts';
 import { valuesWithConfig } from './config-values.ts';
@@ -30,6 +31,7 @@ export async function simProgram(
   }
   if (line.kind === 'error') return refuse(line.problems, usage);
   if (line.kind === 'campaign') return campaignCommand(line.values, executorFor, io);
+  if (line.kind === 'check') return checkCommand(line, executorFor, io);
   if (line.kind === 'merge') return mergeCommand(line.values, line.files, io);
   let input: CommandInput = { values: line.values };
   if (line.given.has('config')) {

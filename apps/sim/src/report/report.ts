@@ -17,7 +17,7 @@ import type { SubjectNames } from '../subject.ts';
 import type { Checkout } from './checkout.ts';
 
 /** Faults that no plan contains. A clean report says nothing about them. */
-const restrictions: readonly string[] = [
+export const restrictions: readonly string[] = [
   'bit rot in the last batch of a journal: recovery could not tell it from a torn write',
   'a torn batch whose end marker survives: recovery could not tell it from corruption',
   'corrupt disks on a majority: corrupt entries are not repaired from other members, so a member with a corrupt disk stays down',
@@ -203,7 +203,7 @@ function restrictionsOf({ config, workload, leftOut = [] }: RunFacts): readonly 
 }
 
 /** Returns the exit code: 0 for a clean run, 130 for an interrupted one, and 1 otherwise. */
-export function exitCodeOf({ verdict }: Report): number {
+export function exitCodeOf({ verdict }: Pick<Report, 'verdict'>): number {
   if (verdict === 'clean') return 0;
   return verdict === 'interrupted' ? 130 : 1;
 }
@@ -239,7 +239,8 @@ function replayCommandOf(config: string | undefined): string {
   return `npx quorate-sim replay${config === undefined ? '' : ` --config ${shellWord(config)}`}`;
 }
 
-function shellWord(text: string): string {
+/** Quotes a word for a shell, if that is needed. */
+export function shellWord(text: string): string {
   return /^[\w@+=:,./-]+$/u.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 

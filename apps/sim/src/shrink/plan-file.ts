@@ -30,8 +30,12 @@ export interface ReadPlan extends PlanFile {
   readonly unknown: readonly string[];
 }
 
-/** Reads a plan file, or returns what is wrong with it. Missing fields get the values of a plan without faults. */
-export function readPlanFile(path: string, config?: Config): ReadPlan | { readonly problem: string; readonly exit: 65 | 74 } {
+/** Reads a plan file, or returns what is wrong with it. Missing fields get the values of a plan without faults. `known`: the protocols without a config. */
+export function readPlanFile(
+  path: string,
+  config?: Config,
+  known: readonly string[] = protocolNames,
+): ReadPlan | { readonly problem: string; readonly exit: 65 | 74 } {
   const read = readJsonFile(path);
   if ('problem' in read) {
     const code = read.exit === 74 ? 'E_PLAN_READ' : 'E_PLAN_FORMAT';
@@ -47,7 +51,7 @@ export function readPlanFile(path: string, config?: Config): ReadPlan | { readon
       config === undefined ? 'is the plan of a config. Pass that with --config' : 'is not the plan of a config. Remove --config';
     return { problem: `E_PLAN_FORMAT: ${path} ${advice}.`, exit: 65 };
   }
-  const protocols = config?.fuzzer.protocols.map(({ name }) => name) ?? protocolNames;
+  const protocols = config?.fuzzer.protocols.map(({ name }) => name) ?? known;
   const workloads = config === undefined ? workloadNames : [config.fuzzer.name];
   if (protocol === undefined || !protocols.includes(protocol))
     return wrong(`protocol is ${JSON.stringify(protocol)}, but must be one of ${protocols.join(', ')}`);

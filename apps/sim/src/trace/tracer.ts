@@ -63,13 +63,15 @@ function groupTracer(world: World, prefix: string, write: (line: TraceLine) => v
   };
 }
 
-function describeRole({ role, epoch, leader, ready, settled }: RoleChange): string {
+/** Formats a role with its epoch and leader. */
+export function describeRole({ role, epoch, leader, ready, settled }: RoleChange): string {
   const how = [ready ? 'ready' : '', settled ? 'settled' : ''].filter((part) => part !== '').join(', ');
   const under = leader === undefined ? ' without a leader' : ` under ${leader}`;
   return `${role} in ${describeEpoch(epoch)}${role === 'leader' ? '' : under}${how === '' ? '' : ` (${how})`}`;
 }
 
-function describeBatch({ entries, truncateFrom, hardState, snapshotMark, compactBelow, commit }: JournalBatch): string {
+/** Formats a write to the journal. */
+export function describeBatch({ entries, truncateFrom, hardState, snapshotMark, compactBelow, commit }: JournalBatch): string {
   const parts = entries
     .filter(({ count }) => count > 0)
     .map((run) => `${run.first}-${lastOf(run)} of ${describeEpoch(run.epoch)} (${run.kind})`);
@@ -98,6 +100,6 @@ function describeValue(value: unknown): string {
 }
 
 /** Formats an epoch. Only Multi-Paxos ballots have an owner. */
-function describeEpoch({ round, owner }: Epoch): string {
+export function describeEpoch({ round, owner }: Epoch): string {
   return owner === 0 ? `epoch ${round}` : `ballot ${round}.${owner}`;
 }

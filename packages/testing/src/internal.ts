@@ -1,0 +1,2 @@
+// Shared with the other packages of Quorate. Not for users: any release may change these names.
+export { leftOutOf, sizesOf } from './fuzz/simulation/protocols.ts';
