@@ -296,7 +296,7 @@ export class FileStorage implements Storage {
       ...this.#smallFiles.targets((write) => this.#rewrite(written, write)),
       ...this.journalTargets(this.#options.directory),
     ];
-    const scrub = new Scrub(this.#options, targets, intervalMs, report);
+    const scrub = new Scrub({ ...this.#options, presence: this.#presence }, targets, intervalMs, report);
     this.#scrub = scrub;
     scrub.begin();
     return () => scrub.stop();

@@ -212,7 +212,7 @@ export class Cluster {
     if (event.type === 'log' && event.text.includes('the states differ')) scene.violate('equal-states', `${who}: ${event.text}`);
     if (event.type === 'log' && event.text.includes('replica has failed')) {
       this.checkSurvival(machine, event.text);
-      this.copies.replicaFailed(machine);
+      this.copies.replicaFailed(machine, event.text);
     }
     if (event.type === 'log' && isSlowHandOver(scene.plan, event.text)) scene.marks[slowLeaderMark] = 1;
     if (event.type === 'role') scene.trace(who, 'role', event.role.role);

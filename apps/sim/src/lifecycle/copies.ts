@@ -77,9 +77,12 @@ export class Copies {
     } else if (event.config.id > this.config.id) this.proposed = event.config;
   }
 
-  /** A replica on the wrong engine fails only once that engine has opened, so its group may have been seen whole meanwhile. */
-  replicaFailed({ mounted }: Machine): void {
-    if (this.wrongEngines.has(mounted.engine)) this.departures ||= 1;
+  /**
+   * A replica on the wrong engine fails only once that engine has opened, so its group may have been seen whole meanwhile. One that fails on
+   * a full disk stays down after the disk has room again, until it is replaced or its node restarts.
+   */
+  replicaFailed({ mounted }: Machine, text: string): void {
+    if (this.wrongEngines.has(mounted.engine) || text.startsWith('E_DISK_FULL')) this.departures ||= 1;
   }
 
   /** No event reports the first configuration. An absent founder gets a number that is nobody's id. */

@@ -173,6 +173,14 @@ test('the checks follow a replica that fails late on a stale engine', { timeout:
   expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [1095], movedFiles)).toEqual(expect.arrayContaining(marks));
 });
 
+test('the checks follow a replica that fails on a full disk while another node is lost', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [5008])).toContain('waited without a quorum, and said so');
+});
+
+test('a scrub that meets a moved directory ends no member', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [5139, 5141])).toContain('withdrew without its files');
+});
+
 test('the checks follow a volume that is damaged on another machine', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [30_075], fileFaults)).toContain('fault: swap');
 });

@@ -63,7 +63,7 @@ export class DamageRepair<M> {
     const { member, apply, proposals, snapshots } = this.parts;
     if (this.isBusy || member.state !== 'running') return;
     // A withdrawn member can write no snapshot, and must not give up its state for that.
-    if (member.diskHealth.refusal !== undefined) return;
+    if (member.diskHealth.refusal !== undefined) return void (this.failedSnapshots = 0);
     // Stopping discards the state in memory, which only helps if others have it.
     const hasOthers = member.leader !== undefined && member.roster.config.voters.some((id) => id !== member.options.self);
     if (this.failedSnapshots >= maxFailedSnapshots && hasOthers) throw new MemberStop(damage);

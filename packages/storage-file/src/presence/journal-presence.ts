@@ -81,6 +81,12 @@ export class JournalPresence {
     });
   }
 
+  /** Passes true if the journal is or seems to be missing right now, which is then the cause of any other missing file too. */
+  mayBeMissing(done: (mayBe: boolean) => void): void {
+    if (this.isMissing || this.#report === undefined) done(this.isMissing);
+    else this.#look((found) => done(found === 'missing'));
+  }
+
   /** The failure that explains a missing journal. */
   problem(): Failure {
     return failure('E_DISK_MISSING', `the journal ${this.#folder} was deleted or moved, so a restart would not find it`, 74);

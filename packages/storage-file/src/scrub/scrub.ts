@@ -29,6 +29,7 @@ const damageCodes = /^E_(?:JOURNAL_\w+|SNAP_\w+|\w+_DAMAGED|DISK_IO)$/u;
 /** Reads all files of a storage slowly, again and again, and has those repaired that fail two checks in a row. */
 export class Scrub {
   readonly #host: JournalContext['host'];
+  readonly #presence: JournalContext['presence'];
   readonly #reads: ThrottledReads;
   readonly #targets: () => ScrubTarget[];
   readonly #intervalMs: number;
@@ -39,12 +40,13 @@ export class Scrub {
   #isStopped = false;
 
   constructor(
-    context: Pick<JournalContext, 'disk' | 'host'>,
+    context: Pick<JournalContext, 'disk' | 'host' | 'presence'>,
     targets: () => ScrubTarget[],
     intervalMs: number,
     report: (event: ScrubEvent) => void,
   ) {
     this.#host = context.host;
+    this.#presence = context.presence;
     this.#reads = new ThrottledReads(context);
     this.#targets = targets;
     this.#intervalMs = intervalMs;
@@ -60,7 +62,7 @@ export class Scrub {
   noteReadFailure(path: string, failed: Failure): void {
     if (this.#isStopped || this.#damaged.has(path) || !damageCodes.test(failed.code)) return;
     const target = this.#targets().find((one) => one.path === path);
-    if (target?.isNeeded() === true) this.#found(target, failed);
+    if (target?.isNeeded() === true) this.#unlessGone(failed, (damage) => damage && this.#found(target, damage));
   }
 
   stop(): void {
@@ -93,8 +95,14 @@ export class Scrub {
   #check(target: ScrubTarget, done: Done): void {
     if (this.#damaged.has(target.path) || !target.isNeeded()) return done();
     target.check(this.#reads.disk, (failed) =>
-      done(isFailure(failed) && !this.#isStopped && target.isNeeded() ? failed : undefined),
+      this.#unlessGone(failed, (damage) => done(isFailure(damage) && !this.#isStopped && target.isNeeded() ? damage : undefined)),
     );
+  }
+
+  /** The files of a directory that was deleted or moved are not damaged. A repair would fail, and the member would give up its state. */
+  #unlessGone(failed: Failure | undefined, done: Done): void {
+    if (failed?.code.endsWith('_MISSING') !== true || this.#presence === undefined) return done(failed);
+    this.#presence.mayBeMissing((mayBe) => done(mayBe ? undefined : failed));
   }
 
   #found(target: ScrubTarget, damage: Failure): void {

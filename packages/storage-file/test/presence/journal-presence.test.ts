@@ -268,6 +268,23 @@ describe.skipIf(process.platform === 'win32')('a journal', () => {
     expect([await close(), warnings, fs.existsSync(directory), isTicking()]).toEqual([undefined, [], false, false]);
   });
 
+  it('is not taken for damaged by a scrub that meets its missing files first', async () => {
+    const { storage, move, moveBack, check, directory } = await watched();
+    const pass = (): Promise<string[]> =>
+      new Promise((resolve) => {
+        const events: string[] = [];
+        const stop = storage.scrub(1, ({ type }) => (events.push(type), type === 'passed' && (stop(), resolve(events))));
+      });
+    move();
+    expect(await pass()).toEqual(['passed']);
+    await check(2);
+    expect(await pass()).toEqual(['passed']);
+    moveBack();
+    await check();
+    erase(`${directory}/identity`);
+    expect(await pass()).toEqual(['skipped', 'passed']);
+  });
+
   it('keeps no timer once its member has ended', async () => {
     const { stop, isTicking } = await watched();
     stop();
