@@ -94,6 +94,7 @@ async function publishAll(releases, { names, registry, where, tag, tarballs: giv
   const scratch = scratchFolder();
   // Packing adds settings for pnpm to the environment, of which npm would warn.
   const env = { ...process.env };
+  await checkLogin(registry, where);
   const tarballs = given ?? (await packAndCheck(scratch));
   // All are prepared first, so that a bad tarball is found while nothing is published.
   const packed = releases.map(({ manifest }, i) => named(tarballOf(tarballs, manifest), join(scratch, `package-${i}`), names));
@@ -107,6 +108,20 @@ async function publishAll(releases, { names, registry, where, tag, tarballs: giv
     else if (await isPublished(title, where)) print(`${title} is there already`);
     else throw new Problem(`npm could not publish ${title} to ${registry}, for the reason above.`, again);
   }
+}
+
+/**
+ * Notices a missing login before the build, which takes minutes. Trusted publishing logs in only during `npm publish`, and some registries
+ * lack `npm whoami`, so nothing but a refusal counts.
+ */
+async function checkLogin(registry, where) {
+  if (process.env.ACTIONS_ID_TOKEN_REQUEST_URL || process.env.NPM_ID_TOKEN) return;
+  const { problem } = await runChild('npm', ['whoami', ...where], { cwd: root, limitMs });
+  if (/\b(?:ENEEDAUTH|E401)\b/u.test(problem ?? ''))
+    throw new Problem(
+      `You are not logged in to ${registry}.`,
+      `run "npm login --registry ${registry}", and then this command again.`,
+    );
 }
 
 /** Returns the folder of the tarballs. */

@@ -103,6 +103,15 @@ describe('the release commands', { timeout: limitMs }, () => {
     expect(await outputOf(version())).toContain('all versions stay');
   });
 
+  test('a missing login is named before anything is built', async () => {
+    await version();
+    const env = { ...registry.env, npm_config_userconfig: join(directory, 'no-login') };
+    const args = [near('../publish.mjs'), `--registry=${registry.url}`, ...ownName];
+    expect((await runChild(process.execPath, args, { cwd: inTree(), env, limitMs })).problem).toMatch(
+      /not logged in.*npm login/su,
+    );
+  });
+
   test('publish one package under another scope, and then a patch of what it pins', async () => {
     expect(await outputOf(version())).toBe('@sample/high 0.1.0\n@sample/low 0.1.0\nsample 0.1.0\n');
     await pack();
