@@ -80,7 +80,7 @@ class FixedLeader {
         this.#log.applied = Math.max(this.#log.applied, input.index);
         return;
       case 'fetched':
-        return this.#primary?.fetched(input.fetch, input.entries);
+        return this.#primary?.fetched(input.fetch, input.entries, input.lost !== undefined);
       case 'snapshotTaken':
         return this.#log.startAt(input.meta);
       case 'snapshotReceived':

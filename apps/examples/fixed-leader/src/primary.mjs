@@ -15,6 +15,7 @@ import { lastOf, payloadBytes, placeEntries } from '@quorate/interface';
  * @property {Index} sentCommit The last commit index that the backup received; -1: none.
  * @property {number | undefined} fetch
  * @property {readonly EntryBatch[]} fetched
+ * @property {Index} lostAt The entry that the journal could not read for this backup; 0: none.
  * @property {Index} offered The index of the snapshot that the backup is pulling; 0: none. Until it has it, no entries are sent.
  */
 
@@ -98,17 +99,20 @@ export class Primary {
       sentCommit: -1,
       fetch: undefined,
       fetched: [],
+      lostAt: 0,
       offered: 0,
     });
     return true;
   }
 
-  /** @param {number} fetch @param {readonly EntryBatch[]} entries */
-  fetched(fetch, entries) {
+  /** @param {number} fetch @param {readonly EntryBatch[]} entries @param {boolean} isLost */
+  fetched(fetch, entries, isLost) {
     for (const follower of this.#followers.values()) {
       if (follower.fetch !== fetch) continue;
       follower.fetch = undefined;
       follower.fetched = entries;
+      // Asking again would fail again. The replica takes a snapshot that covers lost entries, and the backup then gets that.
+      if (isLost) follower.lostAt = follower.next;
     }
   }
 
@@ -154,6 +158,7 @@ export class Primary {
     if (follower.inFlight.length > 0 && (follower.inFlight.length >= windowMessages || bytesInFlight >= windowBytes))
       return false;
     if (follower.next < log.first) return this.#offer(follower);
+    if (follower.next === follower.lostAt) return false;
     const entries = this.#entriesFor(follower, messageBytes);
     if (entries === undefined) {
       follower.fetch = ++this.#lastFetch;
