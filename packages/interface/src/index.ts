@@ -65,6 +65,7 @@ export type { ExpectedIdentity, Identity, ScrubEvent, Storage, StorageMark, Stor
 export type { RepairRecord } from './storage/repair.ts';
 export type { ReplicaStorage, SharedStorage, StoredReplica } from './storage/shared-storage.ts';
 export { at, invariant, InvariantViolation } from './validation/invariant.ts';
+export { defaultCoreLimits } from './core/default-limits.ts';
 export { emptyRecovered } from './storage/journal.ts';
 export type { Journal, JournalBatch, Recovered } from './storage/journal.ts';
 export { describeMachine, isSameMachine, machineMismatchText } from './storage/machine-name.ts';

@@ -9,6 +9,9 @@ import {
   advanceClock,
   rejectMessage,
   send,
+  checkInput,
+  checkTime,
+  resolveSetup,
 } from '@quorate/replicated-log';
 import { recordLearned, onAccept, onAccepted, onHeartbeatResponse, sendAccepted } from './replication/acceptor.ts';
 import { sendAccepts } from './replication/send-accepts.ts';
@@ -99,16 +102,22 @@ export function multiPaxos(options: Partial<MultiPaxosOptions> = {}): CoreKind<M
 }
 
 function createMultiPaxos(setup: CoreSetup, options: MultiPaxosOptions): Core<MultiPaxosMessage> {
-  const state = recoverState(setup, options);
+  const state = recoverState(resolveSetup(setup), options);
   return {
-    step: (input, now) => step(state, input, now),
+    step(input, now) {
+      if (state.halted === undefined) checkInput(state, input, now);
+      step(state, input, now);
+    },
     progress(id, progress, now) {
       const peer = state.peerById.get(id);
       if (state.halted !== undefined || peer === undefined) return;
       compensateForStall(state, now);
       onLinkProgress(state, peer, progress);
     },
-    drain: (now) => drain(state, now),
+    drain(now) {
+      checkTime(state, now);
+      return drain(state, now);
+    },
     cached: (from, maxBytes) => cachedRun(state.log, from, maxBytes),
     metaAt: (index) => metaAt(state, index),
     status: (): CoreStatus => readStatus(state),

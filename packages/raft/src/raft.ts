@@ -14,6 +14,9 @@ import {
   releaseGrant,
   send,
   takeWrite,
+  checkInput,
+  checkTime,
+  resolveSetup,
 } from '@quorate/replicated-log';
 import { onAppendEntries, onHeartbeat, sendAck } from './replication/append-entries.ts';
 import {
@@ -97,13 +100,19 @@ export function raft(options: Partial<RaftOptions> = {}): CoreKind<RaftMessage> 
 }
 
 function createRaft(setup: CoreSetup, options: RaftOptions): Core<RaftMessage> {
-  const state = recoverState(setup, options);
+  const state = recoverState(resolveSetup(setup), options);
   return {
-    step: (input, now) => step(state, input, now),
+    step(input, now) {
+      if (state.halted === undefined) checkInput(state, input, now);
+      step(state, input, now);
+    },
     progress: (peer, progress, now) => {
       if (progress === 'delayed') onDelayed(state, peer, now);
     },
-    drain: (now) => drain(state, now),
+    drain(now) {
+      checkTime(state, now);
+      return drain(state, now);
+    },
     cached: (from, maxBytes) => cachedRun(state.log, from, maxBytes),
     metaAt: (index) => metaAt(state, index),
     status: (): CoreStatus => readStatus(state),

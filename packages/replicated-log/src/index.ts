@@ -74,3 +74,5 @@ export {
   truncateEntries,
 } from './log/written-log.ts';
 export type { WrittenLog } from './log/written-log.ts';
+export { checkInput, checkTime } from './usage/check-input.ts';
+export { resolveSetup } from './usage/resolve-setup.ts';

@@ -12,6 +12,9 @@ import {
   onReadReply,
   advanceClock,
   takeWrite,
+  checkInput,
+  checkTime,
+  resolveSetup,
 } from '@quorate/replicated-log';
 import { maybeCommit, onAck, onFetched, onPropose, retryDamaged, sendStreams } from './replication/broadcast.ts';
 import { onAckEpoch, onFollowerInfo, onNewEpoch, onOwnWriteDurable } from './election/discovery.ts';
@@ -83,13 +86,19 @@ export function zab(options: Partial<ZabOptions> = {}): CoreKind<ZabMessage> {
 }
 
 function createZab(setup: CoreSetup, options: ZabOptions): Core<ZabMessage> {
-  const state = recoverState(setup, options);
+  const state = recoverState(resolveSetup(setup), options);
   return {
-    step: (input, now) => step(state, input, now),
+    step(input, now) {
+      if (state.halted === undefined) checkInput(state, input, now);
+      step(state, input, now);
+    },
     progress: (peer, progress, now) => {
       if (progress === 'delayed') onDelayed(state, peer, now);
     },
-    drain: (now) => drain(state, now),
+    drain(now) {
+      checkTime(state, now);
+      return drain(state, now);
+    },
     cached: (from, maxBytes) => cachedRun(state.log, from, maxBytes),
     metaAt: (index) => metaAt(state, index),
     status: (): CoreStatus => readStatus(state),

@@ -123,8 +123,8 @@ export interface CoreSetup {
 }
 
 /**
- * Limits on a core's memory and on its unacknowledged messages. All except `windowMessages` count bytes of payload. The defaults
- * are in `defaultReplicaLimits.core` of `@quorate/replica`.
+ * Limits on a core's memory and on its unacknowledged messages. All except `windowMessages` count bytes of payload. A replica always
+ * passes all of them, and may change them while the core runs. In a loop of your own, start from `defaultCoreLimits`.
  */
 export interface CoreLimits {
   /** While more than this many bytes are uncommitted, the core rejects proposals as `overloaded`. */
@@ -153,7 +153,8 @@ export interface CoreLimits {
  * `step`, then calls `drain` and carries out the returned {@link Effects}.
  *
  * A core is synchronous and deterministic: it uses no promises, timers, clocks or I/O. It never throws on remote input. If it
- * receives a message that no correct peer sends, it drops the message, counts it in `status().detail`, and closes the link.
+ * receives a message that no correct peer sends, it drops the message, counts it in `status().detail`, and closes the link. The built-in
+ * cores throw `E_USAGE` for a setup or an input that the program around them has built wrongly.
  */
 export interface Core<M> {
   /**
@@ -176,7 +177,11 @@ export interface Core<M> {
    * were evicted and must be read from the journal.
    */
   cached(from: Index, maxBytes: number): EntryBatch | undefined;
-  /** Returns the core's part of the metadata for a snapshot at `index`, which must be applied. */
+  /**
+   * Returns the core's part of the metadata for a snapshot at `index`, which must be applied. After `snapshotReceived`, the state machine
+   * needs time to load that snapshot, so `index` may lie below it until an `applied` input reaches it. Keep the old epochs and configurations
+   * until then.
+   */
   metaAt(index: Index): Omit<SnapshotMeta, 'id' | 'ordinal' | 'bytes' | 'stateMachine' | 'version'>;
   /** Returns the core's current status. */
   status(): CoreStatus;
@@ -200,13 +205,17 @@ export type CoreInput<M> =
       readonly message: M;
       readonly entries: readonly EntryBatch[];
     }
-  /** A link to a peer has opened or closed. */
+  /** A link to a peer has opened or closed. Link numbers are above 0. A core sends nothing to a peer before its `linkUp`. */
   | { readonly type: 'linkUp' | 'linkDown'; readonly peer: MemberId; readonly link: LinkId }
   /** Appends commands in order. Only a ready leader accepts them, and it accepts either all of them or none. */
   | { readonly type: 'propose'; readonly run: ProposalRun }
-  /** The journal write `write` and all earlier ones are durable. */
+  /** The journal write `write` and all earlier ones are durable. Without this input, a core neither wins an election nor commits. */
   | { readonly type: 'persisted'; readonly write: WriteNumber }
-  /** The result of a request in `Effects.fetches`. `lost` gives the reason if the entries could not be read. */
+  /**
+   * The result of a request in `Effects.fetches`. `lost` gives the reason if the entries could not be read. The answer may come within the
+   * same turn, so a core that repeats a lost fetch at once would never end that turn. It must offer a snapshot that covers the entries, or
+   * wait: the replica takes such a snapshot by itself.
+   */
   | {
       readonly type: 'fetched';
       readonly fetch: number;
