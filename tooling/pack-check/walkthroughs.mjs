@@ -10,11 +10,11 @@ const printedPort = /\b[78]00\d\b/gu;
 const endOfStep = '--- end of step ---';
 const walkthroughs = [
   { name: 'tutorial', path: 'docs/tutorial.md' },
-  { name: 'loop', path: 'packages/raft/README.md', heading: '\n### A complete loop\n' },
+  { name: 'loop', path: 'docs/guides/own-loop.md' },
 ];
 
 /**
- * Follows the tutorial and the complete loop of Raft's README as printed, but on free ports. `directory` has the folder `packed`.
+ * Follows the tutorial and the guide to a loop of one's own as printed, but on free ports. `directory` has the folder `packed`.
  *
  * @param {{ root: string, stage: string, directory: string }} setup
  * @returns {Promise<{ title: string, problem: string | undefined, note: string }[]>}
@@ -23,8 +23,8 @@ export async function tryWalkthroughs({ root, stage, directory }, pages) {
   const { freePorts } = await import(pathToFileURL(join(stage, 'apps/bench/dist/systems/processes/free-ports.js')).href);
   const chosen = walkthroughs.filter(({ path }) => pages?.includes(path) ?? true);
   return Promise.all(
-    chosen.map(async ({ name, path, heading }) => {
-      const page = readFileSync(join(root, path), 'utf8').split(heading).at(-1);
+    chosen.map(async ({ name, path }) => {
+      const page = readFileSync(join(root, path), 'utf8');
       const started = performance.now();
       const printed = [...new Set(page.match(printedPort))];
       const free = await freePorts(printed.length);

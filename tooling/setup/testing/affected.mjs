@@ -17,7 +17,13 @@ const isPublic = (folder) => folder !== undefined && readJson(folder, 'package.j
 /** These tests read all others. */
 const testsOfTests = ['tooling/setup/test/nightly-parts.full.test.ts', 'tooling/vitest/test/turbo-inputs.full.test.ts'];
 /** pack-check reads these pages, and those of the public packages. */
-const packedPages = new Set(['README.md', 'CHANGELOG.md', 'docs/tutorial.md', 'docs/guides/testing.md']);
+const packedPages = new Set([
+  'README.md',
+  'CHANGELOG.md',
+  'docs/tutorial.md',
+  'docs/guides/own-loop.md',
+  'docs/guides/testing.md',
+]);
 
 /** The files that differ from the commit at which this branch left `base`, including those that are not committed. */
 export function changedFiles(base) {
