@@ -158,7 +158,7 @@ test.each([
     onEvent: ({ text = '' }) => (hasWithdrawn ||= text.includes('E_DISK_STALLED')),
     onFailure: ({ code }: { code: string }) => failures.push(code),
   });
-  await (await node.createGroup('counter', { machine: 'counter' })).execute(1);
+  await (await node.createGroup('counter', { machine: 'counter' })).execute(1 as never);
   const space = await node.createSpace('texts', { records: 'text' });
   rmSync(join(directory, 'engine'), { recursive: true, maxRetries: 5 });
   // The database notices only when it needs a new file.

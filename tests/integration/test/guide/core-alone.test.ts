@@ -12,7 +12,7 @@ const run = { firstId: 1, ...packPayloads([encodeText('hello')], (bytes) => crc3
 
 function create(kind: CoreKind<unknown>, changes: object = {}, self = 1) {
   const setup = { self, incarnation: 1, genesis, recovered: emptyRecovered, now: 0, tracing: false, random: () => self / 4 };
-  return kind.create({ ...setup, ...changes } as CoreSetup);
+  return kind.create({ ...setup, ...changes } as object as CoreSetup);
 }
 
 /** Runs three cores in memory until they commit a command. */
