@@ -101,7 +101,6 @@ export const bindingFiles: Readonly<Record<string, 'node' | 'promises'>> = {
   'packages/member/src/errors/emit-warning.ts': 'node',
   'packages/member/src/running-machines.ts': 'node',
   'packages/storage-file/src/node/': 'node',
-  'packages/storage-file/src/node/memory/': 'node',
   'packages/transport-tcp/src/dial-options.ts': 'node',
   'packages/transport-tcp/src/free-chunk.ts': 'node',
   'packages/transport-tcp/src/node-network.ts': 'node',
@@ -116,7 +115,8 @@ export const bindingFiles: Readonly<Record<string, 'node' | 'promises'>> = {
 };
 
 function bindingOf(path: string): 'node' | 'promises' | undefined {
-  return bindingFiles[path] ?? bindingFiles[path.slice(0, path.lastIndexOf('/') + 1)];
+  const folder = Object.keys(bindingFiles).find((place) => place.endsWith('/') && path.startsWith(place));
+  return bindingFiles[path] ?? bindingFiles[folder ?? ''];
 }
 
 /** Folders of pure sources that return promises by contract: the member's API, and what a test runner awaits. */
