@@ -1,3 +1,4 @@
+import { decodeText } from '@quorate/interface';
 import type { ReplicaStatus } from '@quorate/replica';
 import type { Clients } from './clients.ts';
 import type { Cluster, Machine } from './cluster.ts';
@@ -160,7 +161,11 @@ export class Recovery {
     if (hasOwnVolumes(machine) || machine.own === undefined || (hasQuorum && !has(machine, toMount))) return;
     scene.trace('operator', 'mount', machine.name);
     scene.count('operator mounted the right volume');
-    if (has(machine, toForget)) machine.own.data.medium.replace('data/repair', undefined);
+    // The advice may date from an earlier process, if the volume with the pending repair has been away since.
+    const isPending =
+      decodeText(machine.own.data.medium.content('data/repair') ?? new Uint8Array(0))?.includes('"pending"') === true;
+    const wasAdvised = scene.lines.some(({ who, text }) => who === machine.name && toForget.test(text));
+    if (has(machine, toForget) || (isPending && wasAdvised)) machine.own.data.medium.replace('data/repair', undefined);
     this.operator.mountOwn(machine);
   }
 

@@ -177,6 +177,10 @@ test('the checks follow a replica that fails on a full disk while another node i
   expect(await runLifecycleSeeds('zab', 'lifecycle-nodes', [5008])).toContain('waited without a quorum, and said so');
 });
 
+test('the operator remembers the advice about a volume that has been away', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [6846])).toContain('operator mounted the right volume');
+});
+
 test('a scrub that meets a moved directory ends no member', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('raft', 'lifecycle', [5139, 5141])).toContain('withdrew without its files');
 });

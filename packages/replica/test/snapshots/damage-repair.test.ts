@@ -10,6 +10,7 @@ function scene(voters: number[]) {
     state: 'running',
     leader: voters.at(-1),
     roster: { config: { voters } },
+    diskHealth: { refusal: undefined as string | undefined },
     options,
     post: (task: () => void) => task(),
   };
@@ -24,6 +25,20 @@ test('damage causes one snapshot at a time, and none during a shutdown', () => {
   damage();
   begun[0]?.();
   member.state = 'stopping';
+  damage();
+  expect(begun).toHaveLength(1);
+});
+
+test('a member that has withdrawn takes no snapshot, and forgets those that failed before', () => {
+  const { member, begun, damage } = scene([1, 2]);
+  for (let i = 0; i < 3; i++) {
+    damage();
+    begun.shift()?.(new Error('the directory is gone'));
+  }
+  member.diskHealth.refusal = 'the journal is gone';
+  damage();
+  expect(begun).toEqual([]);
+  member.diskHealth.refusal = undefined;
   damage();
   expect(begun).toHaveLength(1);
 });

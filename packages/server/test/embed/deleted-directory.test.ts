@@ -22,7 +22,12 @@ afterEach(() => {
 function optionsWith(create) {
   const host = nodeHost();
   const fast = { ...host, monotonicMs: () => 20 * host.monotonicMs(), at: (ms, run) => host.at(ms / 20, run) };
-  const storage = create({ directory: at(), segmentBytes: 65_536, host: { endOfTurn: setImmediate, ...fast } });
+  const storage = create({
+    directory: at(),
+    segmentBytes: 65_536,
+    report: (text) => logs.push(text),
+    host: { endOfTurn: setImmediate, ...fast },
+  });
   const onEvent = ({ type, level, text }) => void (type === 'log' && logs.push(`${level} ${text}`));
   return { name: 'a', members: { a: 'memory://a' }, transport: 'memory', storage, onEvent };
 }

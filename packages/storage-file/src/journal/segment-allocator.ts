@@ -126,7 +126,9 @@ class Allocator implements SegmentAllocator {
     if (isFailure(segment)) this.#nextGeneration--;
     else this.#ready.push(segment);
     if (waiter === undefined) {
-      if (isFailure(segment)) this.#context.report(`the next segment of the journal could not be prepared: ${segment.text}`);
+      // A missing directory is reported once, by the check of the journal.
+      if (isFailure(segment) && segment.code !== 'E_DISK_MISSING')
+        this.#context.report(`the next segment of the journal could not be prepared: ${segment.text}`);
       return;
     }
     this.#waiter = undefined;
