@@ -181,6 +181,10 @@ test('the operator remembers the advice about a volume that has been away', { ti
   expect(await runLifecycleSeeds('raft', 'lifecycle', [6846])).toContain('operator mounted the right volume');
 });
 
+test('a member whose record of a repair is damaged does not start empty under its old id', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('zab', 'lifecycle', [6665])).toContain('second fault at set-aside');
+});
+
 test('a scrub that meets a moved directory ends no member', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('raft', 'lifecycle', [5139, 5141])).toContain('withdrew without its files');
 });

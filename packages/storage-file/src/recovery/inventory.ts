@@ -3,6 +3,7 @@ import type { Disk, Failure, MemberId } from '@quorate/interface';
 import { inOrder } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
+import { hasDamagedRepair } from '../repair/repair-file.ts';
 
 type Change = (done: Done) => void;
 
@@ -102,20 +103,35 @@ export class Inventory {
 
 /** Fails if a directory without an identity has data. The data may belong to any member, and that member may have voted. */
 export function checkUnused(location: Location, done: Done): void {
-  findUsedFile(location, (used) => {
-    if (typeof used !== 'string') return done(used);
-    const what = `the identity file ${location.directory}/identity is missing although there is ${used}`;
-    done(failure('E_IDENTITY_MISSING', `${what}. ${lostDataAdvice}`, 65));
+  const { disk, directory } = location;
+  const refuse = (used: string): void =>
+    done(
+      failure(
+        'E_IDENTITY_MISSING',
+        `the identity file ${directory}/identity is missing although there is ${used}. ${lostDataAdvice}`,
+        65,
+      ),
+    );
+  findUsedFile(location, (used, names = []) => {
+    if (typeof used === 'string') return refuse(used);
+    if (used !== undefined || !names.includes('repair')) return done(used);
+    // Once a repair has set the data aside, only its record keeps the member from starting empty under its old id.
+    hasDamagedRepair(disk, directory, (isDamaged) => (isDamaged ? refuse(`a damaged ${directory}/repair`) : done()));
   });
 }
 
 /** Passes the path of a file that only a member which has run can have left. Empty folders, or a volume's `lost+found`, prove nothing. */
-function findUsedFile({ disk, directory }: Location, done: (path: string | undefined | Failure) => void): void {
+function findUsedFile(
+  { disk, directory }: Location,
+  done: (path: string | undefined | Failure, topNames?: readonly string[]) => void,
+): void {
+  let topNames: readonly string[] | undefined;
   const search =
     (folder: string, files: RegExp, folders: RegExp) =>
     (next: Done): void =>
       listFolder(disk, folder, (names) => {
         if (isFailure(names)) return next(names);
+        topNames ??= names;
         const used = names.toSorted().find((name) => files.test(name));
         if (used !== undefined) return done(`${folder}/${used}`);
         const inner = names.filter((name) => folders.test(name));
@@ -124,7 +140,7 @@ function findUsedFile({ disk, directory }: Location, done: (path: string | undef
           next,
         );
       });
-  search(directory, /^lives$/u, /^(?:journal|snapshots|replicas)$/u)(done);
+  search(directory, /^lives$/u, /^(?:journal|snapshots|replicas)$/u)((failed) => done(failed, topNames));
 }
 
 /** A volume that is not mounted looks the same, so this is the code for which self-repair needs its opt-in. */

@@ -16,6 +16,11 @@ export function readRepair(disk: Disk, directory: string, done: (record: RepairR
   });
 }
 
+/** Passes true if the file `repair` exists, and does not match its checksum. */
+export function hasDamagedRepair(disk: Disk, directory: string, done: (isDamaged: boolean) => void): void {
+  readFile(disk, `${directory}/${name}`, (bytes) => done(!isFailure(bytes) && parseChecked(bytes, disk.crc32) === undefined));
+}
+
 /** Writes the file `repair`: a line of JSON and its checksum. */
 export function writeRepair(disk: Disk, directory: string, record: RepairRecord, done: Done): void {
   replaceFile(disk, { directory, name }, encodeChecked(record, disk.crc32), done);
