@@ -102,7 +102,8 @@ function configSubject({ fuzzer, path }: Config, name: string): Subject {
         seed: plan.seed,
         marks: coverage.counts,
         operations: run.applied,
-        partitions: 0,
+        // The reads of a run are its one history.
+        partitions: Math.min(run.reads ?? 0, 1),
         unknownPartitions: 0,
       };
     },

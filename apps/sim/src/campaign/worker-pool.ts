@@ -15,6 +15,8 @@ const timeoutPerSecondMs = 5000;
 const heavyFactor = 10;
 /** A single call of a core takes microseconds. One that takes this much CPU time hangs. */
 const coreCallMs = 5000;
+/** The time for importing the module of a core. */
+const loadTimeoutMs = 20_000;
 const checkMs = 1000;
 /** Each check counts for at least this long, so that a thread that is blocked in the kernel times out too. */
 const minChargeMs = 20;
@@ -42,7 +44,8 @@ export class WorkerPool implements Executor {
     const worker = this.idle.pop() ?? new Worker(this.program, { execArgv: [] });
     return new Promise((resolve) => {
       const seconds = task.kind === 'seed' ? task.seconds * (task.workload.endsWith('-heavy') ? heavyFactor : 1) : 60;
-      const limitMs = baseTimeoutMs + timeoutPerSecondMs * seconds;
+      const onlyLoads = task.kind === 'check' && task.step.kind === 'survey';
+      const limitMs = onlyLoads ? loadTimeoutMs : baseTimeoutMs + timeoutPerSecondMs * seconds;
       const settle = (answer: Answer | undefined, isReusable: boolean): void => {
         clearInterval(timer);
         worker.off('message', answered).off('error', threw).off('exit', ended);

@@ -1,4 +1,4 @@
-import type { Core, CoreInput, CoreKind, CoreSetup } from '@quorate/interface';
+import type { Core, CoreInput, CoreKind, CoreSetup, MessageCodec } from '@quorate/interface';
 import type { CheckTask, Finding } from './check-task.ts';
 import { inputText } from './core-trace.ts';
 
@@ -24,21 +24,46 @@ export class CoreGuard {
     return withCreate(kind, (setup) => this.create(kind, setup));
   }
 
+  /** The codec suite reports the exceptions of a codec, so this only notices one that hangs. */
+  wrapCodec<M>(codec: MessageCodec<M>): MessageCodec<M> {
+    return {
+      protocol: codec.protocol,
+      version: codec.version,
+      encode: (message) =>
+        this.timed(
+          () => "the codec's encode()",
+          () => codec.encode(message),
+        ),
+      decode: (head) =>
+        this.timed(
+          () => `the codec's decode() of the bytes ${head.join(' ')}`,
+          () => codec.decode(head),
+        ),
+    };
+  }
+
+  private timed<Result>(place: () => string, run: () => Result): Result {
+    const pulse = Atomics.add(this.pulse, 0, 1) + 1;
+    try {
+      if (pulse === this.hangsAt) this.stop(`${place()} did not return`);
+      return run();
+    } finally {
+      Atomics.add(this.pulse, 0, 1);
+    }
+  }
+
   private create<M>(kind: CoreKind<M>, setup: CoreSetup): Core<M> {
     let last: CoreInput<M> | undefined;
     let callsWithoutNews = 0;
     let newsAtMs = setup.now;
     const place = (method: string): string =>
-      `${method}() of member ${setup.self}${last === undefined ? '' : `, whose last input was "${inputText(kind, last)}"`}`;
+      `${method}() of member ${setup.self}${last === undefined ? '' : `, after the input "${inputText(kind, last)}",`}`;
     const call = <Result>(method: string, run: () => Result): Result => {
-      if (Atomics.add(this.pulse, 0, 1) + 1 === this.hangsAt) this.stop(`${place(method)}, did not return`);
       try {
-        return run();
+        return this.timed(() => place(method), run);
       } catch (error) {
-        this.finding ??= { property: 'A core never throws.', text: `${place(method)}, threw ${stackOf(error)}` };
+        this.finding ??= { property: 'A core never throws.', text: `${place(method)} threw ${stackOf(error)}` };
         throw error;
-      } finally {
-        Atomics.add(this.pulse, 0, 1);
       }
     };
     const core = call('create', () => kind.create(setup));
@@ -50,7 +75,7 @@ export class CoreGuard {
       },
       drain: (now) => {
         if (++callsWithoutNews > maxCallsWithoutNews)
-          this.stop(`${place('drain')}, asked for more work ${maxCallsWithoutNews} times in a row`);
+          this.stop(`${place('drain')} asked for more work ${maxCallsWithoutNews} times in a row`);
         return call('drain', () => core.drain(now));
       },
       ...(core.progress && { progress: (peer, progress, now) => call('progress', () => core.progress?.(peer, progress, now)) }),
@@ -61,7 +86,7 @@ export class CoreGuard {
   }
 
   private stop(text: string): never {
-    this.finding ??= { property: 'A core ends every turn.', text, hangs: true };
+    this.finding ??= { property: 'A core and its codec end every turn.', text, hangs: true };
     throw new Error(text);
   }
 }

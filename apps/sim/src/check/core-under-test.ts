@@ -67,9 +67,11 @@ async function coreOf(parts: Parts, builtIn: ProtocolUnderTest | undefined): Pro
   const protocol = protocolOf(({ voters = 3 }) => kindFor(voters));
   // This throws if the core accepts no size at all.
   sizesOf(protocol);
-  const ownTimeoutMs = usual.electionTimeoutMs ?? suiteTimers.electionTimeoutMs;
+  // The replica assumes the same for a core that declares no timeout.
+  const ownTimeoutMs = usual.electionTimeoutMs ?? 1000;
   const { core: slower } = await create(3, { electionTimeoutMs: 300, heartbeatMs: 30 });
-  const followsTimers = (slower.electionTimeoutMs ?? 300) === 300 && ownTimeoutMs === suiteTimers.electionTimeoutMs;
+  const holdsNoElections = usual.abilities.failover === false && usual.electionTimeoutMs === undefined;
+  const followsTimers = holdsNoElections ? slower !== usual : slower.electionTimeoutMs === 300 && ownTimeoutMs === 100;
   return {
     parts,
     codec,

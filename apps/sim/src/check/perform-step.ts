@@ -29,7 +29,12 @@ export async function performStep(task: CheckTask): Promise<CheckAnswer> {
   const log = (line: string): void => {
     if (lines.push(line) > 2 * keptLines) lines.splice(0, keptLines, '(earlier lines are left out)');
   };
-  const answer = await answerTo(task, core, (kind) => guard.wrap(kind), task.traces === true ? log : undefined);
+  const answer = await answerTo(
+    task,
+    withCodec(core, guard.wrapCodec(core.codec)),
+    (kind) => guard.wrap(kind),
+    task.traces === true ? log : undefined,
+  );
   // An exception of the core is the cause of whatever was noticed afterwards.
   const finding = answer.finding && { ...answer.finding, ...guard.finding };
   return {
@@ -38,6 +43,10 @@ export async function performStep(task: CheckTask): Promise<CheckAnswer> {
     ...(finding && { finding }),
     ...(task.traces === true && { trace: `${lines.join('\n')}\n` }),
   };
+}
+
+function withCodec(core: CoreUnderTest, codec: CoreUnderTest['codec']): CoreUnderTest {
+  return { ...core, codec, protocolFor: async (plan) => ({ ...(await core.protocolFor(plan)), codec }) };
 }
 
 async function answerTo(
@@ -75,7 +84,9 @@ function survey(core: CoreUnderTest): Partial<CheckAnswer> {
   return {
     survey: { protocol: core.protocol.name, cases: cases.filter(({ skipped }) => !skipped).map(({ title }) => title) },
     notChecked: [
-      ...[...new Set(reasons)].map((why) => `${reasons.filter((each) => each === why).length} of the suite's cases: ${why}`),
+      ...[...new Set(reasons)].map(
+        (why) => `${reasons.filter((each) => each === why).length} of the suite's cases, because ${why}`,
+      ),
       ...leftOutOf(core.protocol),
       ...otherParts.map((field) => `the module's ${field}: only its core and codec are used`),
     ],

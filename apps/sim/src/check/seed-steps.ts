@@ -1,6 +1,7 @@
 import { invariant } from '@quorate/interface';
 import { invariantDescriptions } from '@quorate/simulator';
 import type { Plan, Violation } from '@quorate/simulator';
+import { blamedOnCore } from '@quorate/testing/internal';
 import { serviceSubject } from '../subject.ts';
 import type { TraceLine } from '../trace/trace-format.ts';
 import { tracer } from '../trace/tracer.ts';
@@ -51,29 +52,40 @@ export async function runSimulated(
     const report = serviceSubject({ ...protocol, core: watched }, workload).run(plan, {
       watch(scene) {
         nowMs = () => scene.world.time.nowMs;
-        return write ? [tracer(scene, write)] : [];
+        return write ? [tracer(scene, (line) => write(withoutStack(line)))] : [];
       },
     });
     const [violation] = report.violations;
     if (violation !== undefined) return { finding: { ...findingOf(violation), run } };
     const { operations, partitions, unknownPartitions } = report;
     const faults = Object.values(report.faults).reduce((sum, count) => sum + count, 0);
-    return { counts: { seeds: 1, faults, operations, histories: partitions, 'inconclusive histories': unknownPartitions } };
+    return {
+      counts: {
+        seeds: 1,
+        faults,
+        operations,
+        histories: partitions,
+        'inconclusive histories': unknownPartitions,
+        'forked and only partly checked': Number(report.ending === 'divided'),
+      },
+    };
   } catch (error) {
     return { finding: { ...brokenRule(error, 'in the simulator'), invariant: 'process', run } };
   }
 }
 
-/**
- * A member that stops addresses its operator, and suspects its disk or its own code. In `check`, everything but the core and the codec is
- * known to work, so the finding says what the core has done.
- */
-function findingOf({ invariant: name, text, atMs }: Violation): Finding {
+/** The stack in a member's last words ends with the advice to report a bug of the replica. The finding has the core's part of it. */
+function withoutStack(line: TraceLine): TraceLine {
+  return { ...line, text: line.text.replace(/\n +at [^]*/u, '') };
+}
+
+/** Everything but the core and the codec is known to work, so the finding says what they have done. */
+function findingOf(violation: Violation): Finding {
+  const { invariant: name, text, atMs } = blamedOnCore(violation);
   const found = { invariant: name, atMs, property: invariantDescriptions[name], text };
   if (name !== 'clean-end') return found;
-  const evidence = text.replace(/ (?:Report this as a bug|Keep the data directories)[^]*/u, '');
   const property = /E_DIVERGED|E_HISTORY_SPLIT|E_DATA_OLD/u.test(text)
     ? 'A core never loses or replaces an entry that was committed.'
     : 'The effects of a core keep the rules of the contract, so that its member can go on.';
-  return { ...found, property, text: evidence };
+  return { ...found, property };
 }

@@ -1,5 +1,6 @@
 import type { FlagValue } from '@quorate/server/service';
 import type { Plan } from '@quorate/simulator';
+import { blamedOnCore } from '@quorate/testing/internal';
 import { loadCore } from '../check/core-under-test.ts';
 import type { Config } from '../config.ts';
 import { readPlanFile } from '../shrink/plan-file.ts';
@@ -53,7 +54,12 @@ async function planOfCheck(path: string, parts: string): Promise<ChosenPlan | Re
   if ('problem' in core) return { ...core, exit: 65 };
   const file = readPlanFile(path, undefined, [core.protocol.name]);
   if ('problem' in file) return file;
-  return { subject: serviceSubject(await core.protocolFor(file.plan), file.workload), plan: file.plan };
+  const subject = serviceSubject(await core.protocolFor(file.plan), file.workload);
+  const run: typeof subject.run = (plan, hooks) => {
+    const report = subject.run(plan, hooks);
+    return { ...report, violations: report.violations.map(blamedOnCore) };
+  };
+  return { subject: { ...subject, run }, plan: file.plan };
 }
 
 async function planOfReplay(config: Config): Promise<ChosenPlan | Refusal> {

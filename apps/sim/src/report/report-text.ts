@@ -11,6 +11,7 @@ export function reportText(report: Report): string {
   if (report.marksNeverReached.length > 0) parts.push(['never reached:', ...report.marksNeverReached.map((mark) => `  ${mark}`)]);
   parts.push(['not covered by any plan:', ...report.restrictions.map((text) => `  ${text}`)]);
   if (report.config === undefined) parts.push(injectedBugLines(report));
+  else parts.push(readLines(report));
   parts.push(...report.failures.map((failure) => failureLines(failure, report)), [verdictLine(report)]);
   return `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
@@ -20,14 +21,27 @@ function head(report: Report): string[] {
   const last = seeds.first + Math.max((shard?.seeds ?? seeds.done) - 1, 0);
   const part = shard === undefined ? '' : `shard ${shard.index}/${shard.count} of `;
   const unknown = `${histories.unknown} of ${histories.judged} history checks inconclusive (allowed: ${unknownShare * 100} %)`;
+  const forked = seeds.done - endings.live - endings.halted - seeds.failed;
   return [
     `${report.protocol}, ${report.workload}${report.quiesce === true ? ', quiescing' : ''}, commit ${describeCheckout(report)}`,
     `${seeds.done} of ${seeds.asked} seeds (${part}${seeds.first} to ${last}), ${report.secondsPerSeed} s of faults each; ${seeds.twice} of them run twice`,
     `${endings.live} recovered, ${endings.halted} halted safely without a majority, ${seeds.failed} failed`,
+    ...(forked > 0 ? [`${forked} were forked by a stale data directory, after which most invariants were not checked`] : []),
     `${report.operations} operations checked, ${report.committed} entries committed${report.config === undefined ? `, ${unknown}` : ''}`,
     `${speed.simulatedSeconds.toFixed(0)} simulated s in ${speed.cpuSeconds.toFixed(1)} CPU s and ${duration(speed.wallSeconds)}: ` +
       `${speed.simulatedSecondsPerCpuSecond.toFixed(1)} simulated s per CPU s with ${speed.jobs} threads`,
     `${speed.events} events, ${speed.eventsPerCpuSecond.toFixed(0)} per CPU s, ${speed.microsecondsPerEvent.toFixed(1)} µs each`,
+  ];
+}
+
+/** Says whether the run of a config has checked any reads. */
+function readLines({ histories: { judged }, seeds }: Report): string[] {
+  const scope = '  Only protocols with a core in the config get reads. "quorate-sim check" tests a core more thoroughly.';
+  return [
+    judged === 0
+      ? 'reads: NOT checked for linearizability'
+      : `reads: checked for linearizability in ${judged} of ${seeds.done} seeds`,
+    scope,
   ];
 }
 

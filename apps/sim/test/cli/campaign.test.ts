@@ -33,7 +33,7 @@ async function campaign(line: string, answer: (task: SeedTask) => Answer = ({ se
       if (task.kind === 'injected-bug')
         return { kind: 'injected-bug', report: { plant: task.plant, text: 'a bug', found, seed: 1, runs: 1 } };
       if (task.kind === 'plan') return { kind: 'plan', violations: [] };
-      if (task.kind === 'scenario') return expect.unreachable();
+      if (task.kind === 'scenario' || task.kind === 'check') return expect.unreachable();
       tasks.push(task);
       return answer(task);
     });

@@ -32,6 +32,7 @@ function buggy(task: Task): Answer | Promise<Answer> {
         violations: runSeed({ protocol: raft, plan: task.plan, plants: forgottenCommand.plants() }).violations,
       };
     case 'scenario':
+    case 'check':
       return expect.unreachable();
     default:
       return {

@@ -28,7 +28,7 @@ async function run(flags: string, seed: (task: SeedTask) => SeedAnswer, bugFound
   const answer = (task: Task): Answer => {
     tasks.push(task);
     if (task.kind === 'seed') return seed(task);
-    if (task.kind === 'scenario') return expect.unreachable();
+    if (task.kind === 'scenario' || task.kind === 'check') return expect.unreachable();
     if (task.kind === 'plan') return { kind: 'plan', violations: [] };
     return {
       kind: 'injected-bug',

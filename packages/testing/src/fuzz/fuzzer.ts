@@ -14,8 +14,9 @@ import { runText } from './failure/run-text.ts';
 import type { FuzzCall } from './options.ts';
 import { resolveFuzzOptions, simulated } from './resolve-options.ts';
 import type { ResolvedFuzzOptions } from './resolve-options.ts';
+import { blamedOnCore } from './simulation/core-blame.ts';
 import { fuzzPlan } from './simulation/fuzz-plan.ts';
-import { leftOutOf, sizesOf } from './simulation/protocols.ts';
+import { builtInProtocols, leftOutOf, sizesOf } from './simulation/protocols.ts';
 import type { SimulatedProtocol } from './simulation/protocols.ts';
 import { codecOf, simulationSetup } from './simulation/setup.ts';
 
@@ -23,6 +24,8 @@ import { codecOf, simulationSetup } from './simulation/setup.ts';
 export interface FuzzedRun extends SimulationResult {
   /** The number of the user's commands that were applied. */
   readonly applied: number;
+  /** The number of reads that were checked for linearizability. Absent for a protocol that is given by its name, which gets no reads. */
+  readonly reads?: number | undefined;
   readonly calls: readonly FuzzCall<unknown, unknown>[];
   /** The first warning of a leader about an exception in a mutation. */
   readonly warning?: string | undefined;
@@ -93,6 +96,7 @@ export class Fuzzer {
     // The simulator creates the workload before it starts a member.
     let run!: FuzzRun;
     let starting = '';
+    const hasOwnCore = !builtInProtocols.includes(protocol);
     const setup = simulationSetup(protocol, plan, {
       stateMachine: () => run.stateMachine(starting),
       storage: options.storage,
@@ -113,10 +117,20 @@ export class Fuzzer {
         prepareMayThrow: true,
         crc32: extra.crc32 ?? crc32,
         tracing: extra.watch !== undefined,
-        workload: (scene) => (run = new FuzzRun(subject, options, scene)),
+        workload: (scene) => (run = new FuzzRun(subject, options, scene, hasOwnCore)),
         observers: extra.watch ?? (() => []),
       });
-      return { ...result, applied: run.applied, calls: run.history(), warning: run.warning, describe: () => runText(run) };
+      const isCoreSuspect = hasOwnCore && options.storage === undefined && subject.isPlain;
+      const violations = isCoreSuspect ? result.violations.map(blamedOnCore) : result.violations;
+      return {
+        ...result,
+        violations,
+        applied: run.applied,
+        reads: run.reads?.checked,
+        calls: run.history(),
+        warning: run.warning,
+        describe: () => runText(run),
+      };
     } finally {
       subject.release?.();
     }

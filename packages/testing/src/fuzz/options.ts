@@ -44,7 +44,7 @@ export interface FuzzClient<Command, Reply> {
   readonly calls: readonly FuzzCall<Command, Reply>[];
 }
 
-/** A protocol of your own, or a built-in one with options of your choice. */
+/** A protocol of your own, or a built-in one with options of your choice. Its runs also check that reads are linearizable. */
 export interface FuzzProtocol {
   /** The name in reports. Default: the core's `protocol`. */
   readonly name?: string;

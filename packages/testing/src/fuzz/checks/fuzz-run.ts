@@ -11,6 +11,7 @@ import { Clients } from '../simulation/clients.ts';
 import { attempt, check, Finding, refusePromise } from './finding.ts';
 import { areEqual, Model } from './model.ts';
 import { leaderTask, numbered, numberedMachine } from './numbered-machine.ts';
+import { answeringProbes, ReadProbes } from './read-probes.ts';
 import { refusalIn, type Subject } from './subject.ts';
 
 /** A command of a client or of a leader task, and what became of it. */
@@ -21,6 +22,8 @@ export interface CommandRecord {
   readonly startMs: number;
   /** The position among the applied commands, from 1. */
   position?: number;
+  /** The index of its entry in the log. */
+  index?: number;
   reply?: Uint8Array;
   /** The error of a mutation that has a position, but has changed nothing. */
   refusal?: ConsensusError | undefined;
@@ -34,6 +37,7 @@ export class FuzzRun implements Workload {
   readonly subject: Subject;
   readonly scene: SimulationContext;
   readonly model: Model;
+  readonly reads: ReadProbes | undefined;
   /** In the order of their starts. */
   readonly commands: CommandRecord[] = [];
   readonly faults: { readonly atMs: number; readonly text: string }[] = [];
@@ -55,7 +59,7 @@ export class FuzzRun implements Workload {
   private appliedIndex = 0;
   private position = 0;
 
-  constructor(subject: Subject, options: ResolvedFuzzOptions, scene: SimulationContext) {
+  constructor(subject: Subject, options: ResolvedFuzzOptions, scene: SimulationContext, checksReads = false) {
     this.subject = subject;
     this.options = options;
     this.scene = scene;
@@ -64,6 +68,7 @@ export class FuzzRun implements Workload {
       start: (call, client) => this.guarded(() => this.start(call, client)),
       end: ({ id }, error, reply) => this.guarded(() => this.end(id, error, reply)),
     });
+    this.reads = checksReads ? new ReadProbes(scene) : undefined;
     this.byClient = this.clients.map(() => []);
   }
 
@@ -111,7 +116,7 @@ export class FuzzRun implements Workload {
   stateMachine(name: string): StateMachine & { stateHash(): number } {
     const machine = this.subject.create(name);
     const hash = (): number | undefined => attempt('whole-snapshots', 'hashing the state', () => machine.stateHash?.());
-    return {
+    const wrapped = {
       ...numberedMachine(
         machine,
         (id, command, stamp) => this.guarded(() => this.applying(id, command, stamp)),
@@ -119,6 +124,7 @@ export class FuzzRun implements Workload {
       ),
       stateHash: () => this.guarded(hash) ?? 0,
     };
+    return this.reads === undefined ? wrapped : answeringProbes(wrapped);
   }
 
   private get nowMs(): number {
@@ -178,6 +184,7 @@ export class FuzzRun implements Workload {
     if (record.position !== undefined)
       throw new Finding('exactly-once', `${valueText(record.command)} was sent once, but applied again at entry ${stamp.index}`);
     record.position = ++this.position;
+    record.index = stamp.index;
     const replied = (reply: Uint8Array): void => {
       record.reply = reply;
       record.refusal = refusalIn(this.subject, reply);
@@ -196,6 +203,7 @@ export class FuzzRun implements Workload {
     else record.call = { ...ended, outcome: error.outcome === 'not-applied' ? 'not-applied' : 'unknown', code: error.code };
     at(this.byClient, ended.client).push(record.call);
     if (record.call.outcome === 'not-applied' && isApplied(record)) throw appliedAnyway(record);
+    if (record.call.outcome === 'applied') this.reads?.acknowledged(record.index ?? 0, id);
   }
 
   private endedNow({

@@ -111,10 +111,15 @@ export class Clients {
     });
   }
 
-  private connect({ number, transport, process }: Sender): Client {
+  private connect(sender: Sender): Client {
     const urls = this.scene.cluster.members.map(({ id }) => clientUrl(id));
     // Each client starts with a different member.
-    const endpoints = urls.map((_, i) => at(urls, (number + i) % urls.length));
-    return createClient({ endpoints, transport, host: process.host, codec: runtimeCodec, stallMs: 1000, dialTimeoutMs: 500 });
+    const endpoints = urls.map((_, i) => at(urls, (sender.number + i) % urls.length));
+    return connectClient(sender, endpoints);
   }
+}
+
+/** Creates a production client in a simulated process. */
+export function connectClient({ transport, process }: SimClientProcess, endpoints: readonly string[]): Client {
+  return createClient({ endpoints, transport, host: process.host, codec: runtimeCodec, stallMs: 1000, dialTimeoutMs: 500 });
 }
