@@ -32,6 +32,11 @@ export interface CoreSubject<M> {
   readonly impossible: (from: MemberId) => readonly ImpossibleMessage<M>[];
 }
 
+/** Returns `wanted`, or 0 if the core cannot change its members. A member becomes a learner only through such a change. */
+export function learnersFor<M>({ kind }: Pick<CoreSubject<M>, 'kind'>, wanted: number): number {
+  return kind.abilities.reconfigure ? wanted : 0;
+}
+
 /** Creates a manifest from the abilities that a core declares. */
 export function coreManifest<M>(kind: CoreKind<M>): Manifest<CoreCapability> {
   const { protocol, needs, abilities } = kind;

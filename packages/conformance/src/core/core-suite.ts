@@ -31,9 +31,10 @@ export function coreSuite<M>(subject: CoreSubject<M>): readonly ConformanceCase<
     ...chaosCases,
     ...lostQuorumCases,
   ];
-  return cases.map(({ name, needs, check }) => ({
+  return cases.map(({ name, needs, skipReason, check }) => ({
     name,
     needs,
+    ...(skipReason && { skipReason: () => skipReason(subject) }),
     // `run` is async so that a failed check rejects its promise instead of throwing synchronously.
     run: async () => check(subject),
   }));

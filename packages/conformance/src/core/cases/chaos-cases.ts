@@ -1,7 +1,7 @@
 import { expectThat } from '../../expectation.ts';
 import type { CoreCase } from './core-case.ts';
 import { chaosGroup, runChaos, type ChaosKind } from '../group/chaos.ts';
-import type { CoreSubject } from '../core-subject.ts';
+import { learnersFor, type CoreSubject } from '../core-subject.ts';
 import { Group } from '../group/group.ts';
 
 const seeds: readonly number[] = [1, 2, 3, 4, 5, 6];
@@ -28,6 +28,7 @@ function chaosCase(kind: ChaosKind, seed: number, name: string): CoreCase {
 }
 
 function runSeed<M>(subject: CoreSubject<M>, kind: ChaosKind, seed: number): number {
-  const group = new Group(subject, { ...chaosGroup(seed), audit: seed % 4 === 0 });
+  const setup = chaosGroup(seed);
+  const group = new Group(subject, { ...setup, learners: learnersFor(subject, setup.learners ?? 0), audit: seed % 4 === 0 });
   return runChaos(group, { kind, seed, steps: 2_500 });
 }

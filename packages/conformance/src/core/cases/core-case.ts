@@ -4,5 +4,7 @@ import type { CoreCapability, CoreSubject } from '../core-subject.ts';
 export interface CoreCase {
   readonly name: string;
   readonly needs: readonly CoreCapability[];
+  /** Returns why the case does not apply to a core, if that shows only in its behaviour. */
+  readonly skipReason?: <M>(subject: CoreSubject<M>) => string | undefined;
   readonly check: <M>(subject: CoreSubject<M>) => void;
 }

@@ -1,6 +1,6 @@
 import { expectEqual, expectPresent, expectThat } from '../../expectation.ts';
 import type { CoreCase } from './core-case.ts';
-import type { CoreSubject } from '../core-subject.ts';
+import { learnersFor, type CoreSubject } from '../core-subject.ts';
 import { Group } from '../group/group.ts';
 
 /**
@@ -19,7 +19,7 @@ export const leaderCases: readonly CoreCase[] = [
   { name: 'elects through one member that reaches the others', needs: ['partialLinks'], check: electsThroughBridge },
   { name: 'hands leadership over when it is asked to', needs: ['failover'], check: transfers },
   { name: 'bears suspicion, campaigns and transfers that make no sense', needs: [], check: toleratesInvalidHints },
-  { name: 'lets learners learn, and does not count them', needs: [], check: learners },
+  { name: 'lets learners learn, and does not count them', needs: ['reconfigure'], check: learners },
   { name: 'sleeps between heartbeats: an idle group wakes up a bounded number of times', needs: [], check: idles },
 ];
 
@@ -122,7 +122,7 @@ function transfers<M>(subject: CoreSubject<M>): void {
 }
 
 function toleratesInvalidHints<M>(subject: CoreSubject<M>): void {
-  const group = new Group(subject, { voters: 3, learners: 1 });
+  const group = new Group(subject, { voters: 3, learners: learnersFor(subject, 1) });
   const leader = group.elect();
   for (const member of group.members) {
     for (const peer of [1, 2, 3, 4, 99]) member.input({ type: 'suspect', peer });
