@@ -101,6 +101,8 @@ function stepsOf(stage: Stage, position: number, { cases }: Survey): readonly St
       return cases.filter((name) => stage.takes(name)).map((name) => ({ kind: 'case', name }));
     case 'codec':
       return [{ kind: 'codec' }];
+    case 'aimed':
+      return Array.from({ length: stage.seeds }, (_, i) => ({ kind: 'case', name: `aimed faults (seed ${i + 1})` }));
     case 'exploration':
       return stage.searches.map((options) => ({ kind: 'search', options }));
     default:

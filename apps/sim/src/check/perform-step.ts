@@ -59,7 +59,7 @@ async function answerTo(
   const traced: Wrap = (kind) => (write ? withCreate(kind, (setup) => tracedCore(guarded(kind), setup, write)) : guarded(kind));
   switch (step.kind) {
     case 'survey':
-      return survey(core);
+      return survey(core, guarded);
     case 'case':
       return runCase(core, traced, step.name);
     case 'codec':
@@ -75,8 +75,8 @@ async function answerTo(
   }
 }
 
-function survey(core: CoreUnderTest): Partial<CheckAnswer> {
-  const cases = casesOf(core, (kind) => kind);
+function survey(core: CoreUnderTest, guarded: Wrap): Partial<CheckAnswer> {
+  const cases = casesOf(core, guarded);
   const reasons = cases
     .filter(({ skipped }) => skipped)
     .flatMap(({ title }) => /\(without \w+: ([^;)]+)/u.exec(title)?.[1] ?? []);

@@ -5,6 +5,7 @@ import type { Plan } from '@quorate/simulator';
 export type Stage = { readonly title: string } & (
   | { readonly kind: 'suite'; readonly takes: (caseName: string) => boolean }
   | { readonly kind: 'codec' }
+  | { readonly kind: 'aimed'; readonly seeds: number }
   | { readonly kind: 'exploration'; readonly searches: readonly ExplorationOptions[] }
   | SeedStage
 );
@@ -27,6 +28,7 @@ export function stagesOf(effort: number): readonly Stage[] {
     { title: 'core suite', kind: 'suite', takes: (name) => !isRandom(name) },
     { title: 'codec suite', kind: 'codec' },
     { title: 'every placement of one fault', kind: 'exploration', searches: [{ depth: 1 }] },
+    { title: "faults aimed at the protocol's moments", kind: 'aimed', seeds: 3_000 * effort },
     { title: 'core suite with random faults', kind: 'suite', takes: isRandom },
     {
       title: 'every placement of two isolations or crashes',

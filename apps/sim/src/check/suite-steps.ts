@@ -3,6 +3,8 @@ import { ConformanceFailure, plan } from '@quorate/conformance';
 import type { PlannedCase } from '@quorate/conformance';
 import { codecSuite } from '@quorate/conformance/codec';
 import { coreManifest, coreSuite } from '@quorate/conformance/core';
+import type { CoreSubject } from '@quorate/conformance/core';
+import { runAimedFaults } from '@quorate/conformance/internal';
 import type { CoreKind } from '@quorate/interface';
 import type { CheckAnswer, Finding } from './check-task.ts';
 import { withCreate } from './core-guard.ts';
@@ -21,6 +23,20 @@ const needsOwnSamples = /^(?:has a sample|returns numbers up to|refuses what it 
 
 /** Returns the cases of the core suite. Its subject and manifest follow from what the core declares. */
 export function casesOf(core: CoreUnderTest, wrap: Wrap): readonly PlannedCase[] {
+  return plan(coreSuite(subjectOf(core, wrap)), coreManifest(core.kindFor(3)));
+}
+
+/** Returns one case of the core suite, or one run with aimed faults. */
+function caseNamed(core: CoreUnderTest, wrap: Wrap, name: string): Pick<PlannedCase, 'run'> | undefined {
+  const subject = subjectOf(core, wrap);
+  const seed = /^aimed faults \(seed (\d+)\)$/u.exec(name)?.[1];
+  if (seed !== undefined) return { run: async () => runAimedFaults(subject, Number(seed)) };
+  // Planning a case may run the core, so the other cases are left out first.
+  const named = coreSuite(subject).filter((one) => one.name === name);
+  return plan(named, coreManifest(subject.kind)).find(({ skipped }) => !skipped);
+}
+
+function subjectOf(core: CoreUnderTest, wrap: Wrap): CoreSubject<unknown> {
   const usual = core.kindFor(3);
   const kind = withCreate(usual, (setup) => {
     const voters = setup.genesis.voters.length;
@@ -33,12 +49,13 @@ export function casesOf(core: CoreUnderTest, wrap: Wrap): readonly PlannedCase[]
   };
   // Five election timeouts leave room for a split vote. The replica assumes the same default.
   const settleMs = 5 * (usual.electionTimeoutMs ?? 1000);
-  return plan(coreSuite({ kind, settleMs, impossible }), coreManifest(usual));
+  const votersNeeded = (voters: number): number => core.kindFor(voters).votersNeeded?.(voters) ?? Math.floor(voters / 2) + 1;
+  return { kind: { ...kind, votersNeeded }, settleMs, impossible };
 }
 
 /** Runs one case of the core suite. */
 export async function runCase(core: CoreUnderTest, wrap: Wrap, name: string): Promise<Partial<CheckAnswer>> {
-  const found = casesOf(core, wrap).find(({ title }) => title === name);
+  const found = caseNamed(core, wrap, name);
   if (found === undefined) return { problem: `E_FLAG_VALUE: the suite has no case "${name}" for this core. Correct --repeat.` };
   try {
     await found.run();
