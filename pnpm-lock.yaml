@@ -585,7 +585,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/codec-protobuf
       '@quorate/conformance':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/conformance
       '@quorate/groups':
         specifier: workspace:^
@@ -1764,12 +1764,18 @@ importers:
 
   tooling/mutation:
     dependencies:
+      '@quorate/conformance':
+        specifier: workspace:^
+        version: link:../../packages/conformance
       '@stryker-mutator/instrumenter':
         specifier: 'catalog:'
         version: 9.0.1
       oxc-parser:
         specifier: 'catalog:'
         version: 0.159.0
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
