@@ -1,3 +1,4 @@
+import { compareEpochs } from '@quorate/interface';
 import type {
   Config,
   Core,
@@ -5,6 +6,7 @@ import type {
   CoreKind,
   CoreLimits,
   Effects,
+  Epoch,
   Index,
   JournalBatch,
   LinkId,
@@ -19,6 +21,9 @@ import { CoreRules } from './core-rules.ts';
 import { entryAt, ModelDisk, textOf } from './model-disk.ts';
 import type { ProtocolRules } from './protocol-rules.ts';
 import { Recording } from './recording.ts';
+
+/** The highest epoch in which a leader of each group has been ready. */
+const newestReady = new WeakMap<GroupRecord, Epoch>();
 
 /** The data and functions that a member shares with its group. */
 export interface MemberSetup<M> {
@@ -302,7 +307,10 @@ export class CoreMember<M> {
   private noteRole(role: RoleChange): void {
     const { record } = this.setup;
     if (role.ready && !this.reportedRole.ready) {
-      this.committedBefore = record.acknowledged;
+      // Delayed votes can elect a member whose successor already leads. It cannot know what that successor has committed.
+      const isDeposed = compareEpochs(role.epoch, newestReady.get(record) ?? role.epoch) < 0;
+      if (!isDeposed) newestReady.set(record, role.epoch);
+      this.committedBefore = isDeposed ? 0 : record.acknowledged;
       record.noteReady(this.id, this.incarnation, role.epoch);
     }
     if (role.settled && !this.reportedRole.settled)
