@@ -10,7 +10,7 @@ import { withCreate } from './core-guard.ts';
 import { tracedCore } from './core-trace.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
 import { stagesOf } from './stages.ts';
-import { brokenRule } from './suite-steps.ts';
+import { brokenRule, casesOf } from './suite-steps.ts';
 import type { Wrap } from './suite-steps.ts';
 
 type PlanRun = Extract<Run, { kind: 'plan' }>;
@@ -18,13 +18,24 @@ type PlanRun = Extract<Run, { kind: 'plan' }>;
 /** The lines of a core's trace that the simulator's own trace lacks. */
 const coreLines: ReadonlySet<string> = new Set(['send', 'receive', 'read']);
 
+const lacksCheckQuorum = new WeakMap<CoreUnderTest['protocol'], boolean>();
+
+/** A leader without check-quorum cannot notice that it is cut off, which is all that this fault adds to the other partitions. */
+function withoutNeedlessCutOffs(core: CoreUnderTest, plan: Plan): Plan {
+  const lacks =
+    lacksCheckQuorum.get(core.protocol) ??
+    casesOf(core, (kind) => kind).some(({ title }) => title.includes('without checkQuorum'));
+  lacksCheckQuorum.set(core.protocol, lacks);
+  return lacks ? { ...plan, actions: plan.actions.filter(({ kind }) => kind !== 'cut-off-leader') } : plan;
+}
+
 /** Draws the plan of a stage's seed. */
 export function runOfSeed(core: CoreUnderTest, position: number, seed: number): PlanRun {
   const stage = stagesOf(1)[position];
   invariant(stage?.kind === 'seeds', 'a seed must belong to a stage of seeds');
   const { workload, seconds, adapt } = stage;
   const drawn = serviceSubject(core.protocol, workload).planOf(seed, seconds);
-  return { kind: 'plan', workload, plan: core.fitted(adapt?.(drawn) ?? drawn) };
+  return { kind: 'plan', workload, plan: core.fitted(withoutNeedlessCutOffs(core, adapt?.(drawn) ?? drawn)) };
 }
 
 /** Runs a plan in the simulator. `write` gets the lines of its trace. */
