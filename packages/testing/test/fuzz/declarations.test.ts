@@ -46,3 +46,13 @@ test('a core that accepts no simulated cluster size is refused', async () => {
   const core: FuzzProtocol['core'] = (timing) => ({ ...raft(timing), votersProblem: () => 'it needs nine' });
   await expect(fuzz({ ...counter, protocols: [{ core }] })).rejects.toThrow(/^E_USAGE: .*1 to 7 voters.*it needs nine/u);
 });
+
+test('a core without membership changes runs only on its voters', () => {
+  const others = (core: FuzzProtocol['core']) =>
+    plansOf(core).filter(
+      ({ voters, learners, spares = 0, actions }) =>
+        learners + spares > 0 || actions.some(({ member, peer }) => Math.max(member, peer) > voters),
+    );
+  expect(others(zab)).not.toEqual([]);
+  expect(others(withoutChanges)).toEqual([]);
+});

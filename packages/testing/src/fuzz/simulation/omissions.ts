@@ -31,13 +31,22 @@ export function omissionsOf(core: CoreKind<never>, voters: number): readonly Omi
 export function withoutOmissions(plan: Plan, core: CoreKind<never>): Plan {
   const faults = omissionsOf(core, plan.voters).flatMap((omission) => omission.faults);
   if (faults.length === 0) return plan;
+  const { actions, ...rest } = core.abilities.reconfigure ? plan : withOnlyVoters(plan);
   return {
-    ...plan,
+    ...rest,
     // A small write quorum may go on committing after a majority has lost its disks.
     wipesMajority: plan.wipesMajority && usesMajorities(core, plan.voters),
     enabled: plan.enabled.filter((kind) => !faults.includes(kind)),
-    actions: plan.actions.filter(({ kind }) => !faults.includes(kind)),
+    actions: actions.filter(({ kind }) => !faults.includes(kind)),
   };
+}
+
+/** Learners and spare machines serve membership changes, so a core without those need not accept them. */
+function withOnlyVoters(given: Plan): Plan {
+  const { spares: _, ...plan } = given;
+  const voter = (id: number): number => ((id - 1) % plan.voters) + 1;
+  const actions = plan.actions.filter(({ member }) => member <= plan.voters);
+  return { ...plan, learners: 0, actions: actions.map((action) => ({ ...action, peer: voter(action.peer) })) };
 }
 
 function usesMajorities({ votersNeeded }: CoreKind<never>, voters: number): boolean {
