@@ -1,6 +1,6 @@
 /**
- * Protocol-independent code shared by Quorate's three consensus cores. This package is internal: its exports may change in any
- * release.
+ * Protocol-independent code shared by Quorate's three consensus cores. This entry is internal: its exports may change in any
+ * release. The supported entry is `@quorate/replicated-log/kit`.
  *
  * @packageDocumentation
  */

@@ -7,10 +7,7 @@ import { productFolders } from '../harness/user-project.mjs';
 
 const read = (...path) => readFileSync(join(root, ...path), 'utf8');
 
-/** The README of replicated-log says that its exports are not promised. */
-const promised = productFolders.filter(
-  (folder) => existsSync(join(root, folder, 'api.txt')) && !folder.endsWith('replicated-log'),
-);
+const promised = productFolders.filter((folder) => existsSync(join(root, folder, 'api.txt')));
 
 /** Writes what users' programs may rely on: the exported names, the examples of the manual, and the offers. */
 export async function recordInterface(folder) {
@@ -26,6 +23,7 @@ async function exportedNames() {
   const names = {};
   for (const section of promised.flatMap((folder) => read(folder, 'api.txt').split(/^# /mu).slice(1))) {
     const [entry, ...lines] = section.split('\n').filter((line) => line !== '');
+    if (entry === '@quorate/replicated-log') continue; // Its README promises only the subpath kit.
     names[entry] = {
       values: Object.keys(await import(inProject.resolve(entry))),
       types: lines.map((line) => line.split(' ').at(-1)),

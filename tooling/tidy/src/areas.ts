@@ -48,7 +48,10 @@ export const kinds: Readonly<Record<string, Kind>> = {
   tool: { runtime: belowTools, development: ['tooling'] },
   'link-tooling': { runtime: ['interface', 'links', 'conformance'], development: [] },
   'core-tooling': { runtime: ['interface', 'conformance', 'core-tooling'], development: [] },
-  tooling: { runtime: [...belowTools, 'links', 'tool', 'core-tooling', 'tooling'], development: ['link-tooling'] },
+  tooling: {
+    runtime: [...belowTools, 'links', 'replicated-log', 'tool', 'core-tooling', 'tooling'],
+    development: ['link-tooling'],
+  },
 };
 
 const kindOfFolder: Readonly<Record<string, string>> = {

@@ -1,0 +1,16 @@
+/**
+ * A kit for writing a log-based consensus protocol. The author declares messages and writes handlers; `defineProtocol` turns them
+ * into a core and its codec. Unlike the main entry of this package, these exports are stable.
+ *
+ * @packageDocumentation
+ */
+
+export { defineProtocol } from './define-protocol.ts';
+export type {
+  LogSlice,
+  MessageDeclarations,
+  MessageOf,
+  ProtocolDefinition,
+  ProtocolHandlers,
+  ProtocolMember,
+} from './protocol.ts';
