@@ -317,6 +317,9 @@ importers:
       '@quorate/raft':
         specifier: workspace:^
         version: link:../../packages/raft
+      '@quorate/replicated-log':
+        specifier: workspace:^
+        version: link:../../packages/replicated-log
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server

@@ -129,8 +129,9 @@ function reporter(file: SourceFile, findings: Finding[]): (node: SyntaxNode, mes
   return (node, message) => findings.push({ path: file.path, line: lineAt(file.text, node.start), message });
 }
 
-/** Tools require a default export in their configuration files, Vitest in a reporter, and VitePress in a theme. */
+/** Tools require a default export in their configuration files, Vitest in a reporter, VitePress in a theme, and `--parts` in its module. */
 function isConfig(file: SourceFile): boolean {
+  if (file.path.startsWith('apps/examples/viewstamped/src/viewstamped.')) return true;
   return /\.(config|reporter)\.(ts|mjs)$|\/\.vitepress\/(config|theme\/index)\.mjs$/.test(file.path);
 }
 
