@@ -1,11 +1,14 @@
 // Directed runs that show what a mistake does to a client. `quorate-sim check` knows none of them. Each takes a core and a number that
 // varies the seed and the moment of a fault, and a correct core survives all of them.
-import { configOf } from '@quorate/conformance/core';
+import { membershipStories } from './membership-stories.mjs';
 import { between, Scene } from './scene.mjs';
 
 const tight = { memoryBytes: 100, messageBytes: 10, windowMessages: 1, tailBytes: 0 };
+const isPreVote = ({ message }) => message.kind.startsWith('pre-vote');
 
 export const stories = {
+  ...membershipStories,
+
   'follower-loses-power'(kind, seed) {
     const scene = new Scene(kind, { seed });
     const [holder, absent] = scene.followers;
@@ -169,18 +172,6 @@ export const stories = {
     scene.calm();
   },
 
-  'voters-are-replaced-in-a-partition'(kind, seed) {
-    const scene = new Scene(kind, { seed, learners: 2 });
-    const { first, followers } = scene;
-    scene.partition(...followers.slice(0, 2));
-    first.input({ type: 'reconfigure', change: configOf([first.id, 4, 5]), expectedId: first.status.config.id });
-    scene.acknowledge([first]);
-    scene.acknowledge(followers.slice(0, 2), 3);
-  },
-
-  'abandoned-change-is-snapshotted': (kind, seed) => abandonedChange(kind, seed, true),
-  'abandoned-change-is-truncated': (kind, seed) => abandonedChange(kind, seed, false),
-
   'snapshot-arrives-after-newer-entries'(kind, seed) {
     const scene = new Scene(kind, { seed, limits: { tailBytes: 0, memoryBytes: 100 } });
     const { first } = scene;
@@ -213,6 +204,105 @@ export const stories = {
     for (const { meta } of late.pulls.splice(0)) late.input({ type: 'snapshotFailed', meta });
     scene.calm();
   },
+
+  'snapshot-covers-stray-entries'(kind, seed) {
+    const scene = withStrayEntries(kind, seed, tight);
+    scene.acknowledge(scene.followers, 5);
+    scene.advance(50);
+    for (const member of scene.followers) member.takeSnapshot();
+    scene.advance(20);
+    scene.calm();
+  },
+
+  'vote-arrives-late'(kind, seed) {
+    const scene = new Scene(kind, { seed });
+    const [voter, second] = scene.followers;
+    const { first } = scene;
+    const campaign = (member, allow) => {
+      member.input({ type: 'campaign' });
+      scene.settle((flight) => isPreVote(flight) || allow(flight));
+      return scene.take(() => true);
+    };
+    for (const member of scene.members) scene.powerCycle(member);
+    scene.cut(first.id, second.id);
+    const votes = campaign(first, ({ to }) => to === voter.id);
+    campaign(first, () => false);
+    // The first attempt only teaches this member the voter's epoch.
+    for (let attempt = 0; attempt < 2; attempt++) campaign(second, () => second.role !== 'leader');
+    for (const flight of votes) scene.deliver(flight);
+    scene.settle(() => false);
+    leadInTurn(scene, [first, second], voter);
+  },
+
+  // With three members, every quorum of the second leader would know of the old proposal.
+  'old-proposal-arrives-late'(kind, seed) {
+    const scene = new Scene(kind, { seed, voters: 5 });
+    const { first } = scene;
+    const [late, ...electors] = scene.followers;
+    for (const { id } of electors) scene.cut(first.id, id);
+    scene.propose(first);
+    scene.settle(() => false);
+    const proposals = scene.take(() => true);
+    first.deadline = Infinity;
+    late.deadline = Infinity;
+    const second = scene.leaderAmong(electors, between(...electors));
+    const [holder, absent] = electors.filter((member) => member !== second);
+    scene.take(() => true);
+    scene.acknowledge([second], 1, between(second, holder, late));
+    scene.take(() => true);
+    for (const flight of proposals) scene.deliver(flight);
+    scene.settle(() => false);
+    scene.goOnWith(first, late, absent);
+  },
+
+  'long-tail-is-recovered'(kind, seed) {
+    const scene = new Scene(kind, { seed, limits: { messageBytes: 10 } });
+    const [holder, absent] = scene.followers;
+    scene.isolate(absent.id);
+    scene.propose(scene.first, 6);
+    scene.advance(0, ({ to }) => to === holder.id);
+    scene.advance(0, ({ to }) => to === scene.first.id);
+    scene.goOnWith(holder, absent);
+  },
+
+  'deposed-leader-asks-a-follower'(kind, seed) {
+    const scene = new Scene(kind, { seed });
+    const { first, followers } = scene;
+    first.deadline = Infinity;
+    const second = scene.acknowledge(followers, 1, between(...followers));
+    scene.take(() => true);
+    first.read();
+    scene.settle(between(...scene.others(second.id)));
+  },
+
+  'repair-is-cut-short'(kind, seed) {
+    const scene = new Scene(kind, { seed });
+    const [holder, late] = scene.followers;
+    scene.isolate(late.id);
+    scene.acknowledge([scene.first], 3);
+    scene.partition(holder);
+    scene.powerCycle(scene.first);
+    let isRepairing = false;
+    scene.runUntil(
+      () => isRepairing,
+      ({ to, entries }) => !(isRepairing = to === late.id && entries.length > 0),
+    );
+    scene.goOnWith(holder, late);
+  },
+
+  // Figure 8 once more, where the member in the middle restarts after each round.
+  'old-entry-is-adopted-between-restarts'(kind, seed) {
+    const scene = withStrayEntries(kind, seed, {}, 1);
+    const stray = scene.first.status.commit + 1;
+    const second = scene.leaderAmong(scene.followers);
+    const [middle] = scene.others(scene.first.id, second.id);
+    scene.partition(second);
+    scene.propose(second);
+    scene.powerCycle(middle);
+    scene.runUntil(() => scene.first.appliedIndex >= stray);
+    scene.powerCycle(middle);
+    scene.goOnWith(second, middle);
+  },
 };
 
 /** The first leader is cut off, and holds entries that nobody else has. */
@@ -233,34 +323,18 @@ function twoCandidates(kind, seed, hasSlowDisk) {
   scene.cut(first.id, second.id);
   voter.syncs = !hasSlowDisk;
   for (const member of [first, second]) member.input({ type: 'campaign' });
-  scene.settle(({ message }) => message.kind.startsWith('pre-vote'));
+  scene.settle(isPreVote);
   scene.settle((flight) => between(first, voter)(flight) && first.role !== 'leader');
   scene.powerCycle(voter);
   scene.settle((flight) => between(second, voter)(flight) && second.role !== 'leader');
-  for (const leader of [first, second]) {
+  leadInTurn(scene, [first, second], voter);
+}
+
+/** Each leader tries to commit with the same voter. The voter restarts each time, as it may halt if it sees both. */
+function leadInTurn(scene, leaders, voter) {
+  for (const leader of leaders) {
     scene.powerCycle(voter);
     scene.propose(leader);
     scene.runUntil(() => leader.textAt(leader.appliedIndex + 1) === undefined, between(leader, voter));
   }
-}
-
-/** A leader that is cut off proposes to hand the group to two learners. The others never hear of it, and go on. */
-function abandonedChange(kind, seed, takesSnapshot) {
-  const scene = new Scene(kind, { seed, learners: 2 });
-  const { first, followers } = scene;
-  scene.isolate(first.id);
-  first.input({ type: 'reconfigure', change: configOf([first.id, 4, 5]), expectedId: first.status.config.id });
-  scene.settle();
-  if (takesSnapshot) first.takeSnapshot();
-  const second = scene.acknowledge(followers.slice(0, 2), 3);
-  scene.heal();
-  scene.advance(300);
-  if (takesSnapshot) scene.powerCycle(first);
-  // Two of the three voters remain, which must be enough.
-  for (const id of [second.id, 4, 5]) scene.crash(id);
-  scene.advance(300);
-  scene.elect();
-  scene.leader.input({ type: 'transfer', to: first.id });
-  scene.until(() => scene.leader === first, 'a voter takes over');
-  scene.commit();
 }
