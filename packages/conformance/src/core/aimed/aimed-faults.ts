@@ -12,6 +12,7 @@ import { learnersFor, type CoreSubject } from '../core-subject.ts';
 import { chaosGroup } from '../group/chaos.ts';
 import type { CoreMember } from '../group/core-member.ts';
 import { configOf, Group } from '../group/group.ts';
+import { Echoes } from './echoes.ts';
 import { allMoments, electionMoments } from './moments.ts';
 import { expectOneConfig, expectService } from './recovery.ts';
 import { Stepper } from './stepper.ts';
@@ -68,7 +69,9 @@ class AimedRun<M> {
     this.group = new Group(subject, { voters, learners, seed, limits: this.pick(limits), audit: false });
     this.quorum = kind.votersNeeded?.(voters) ?? Math.floor(voters / 2) + 1;
     this.timeoutMs = kind.electionTimeoutMs ?? settleMs / 5;
-    this.stepper = new Stepper(this.group, this.timeoutMs);
+    // Echoes matter most where members campaign often.
+    const echoes = (this.uses.loss || this.uses.duels) && !kind.needs.fifoLinks ? new Echoes<M>() : undefined;
+    this.stepper = new Stepper(this.group, this.timeoutMs, echoes);
     if (!this.uses.duels && this.chance(0.8)) this.group.elect();
     for (const member of this.group.members) member.syncs = false;
   }

@@ -1,6 +1,7 @@
 import type { MemberId } from '@quorate/interface';
 import type { CoreMember } from '../group/core-member.ts';
 import type { Flight, Group } from '../group/group.ts';
+import type { Echoes } from './echoes.ts';
 
 /** The faults that last for one scene. */
 export interface Conditions {
@@ -20,13 +21,15 @@ export interface Conditions {
 export class Stepper<M> {
   private readonly group: Group<M>;
   private readonly timeoutMs: number;
+  private readonly echoes: Echoes<M> | undefined;
   private conditions: Conditions = { inside: [], oneWay: [], paused: [], slow: [], lossRate: 0 };
   private repeated: Flight<M>[] = [];
   private slowUntil = 0;
 
-  constructor(group: Group<M>, timeoutMs: number) {
+  constructor(group: Group<M>, timeoutMs: number, echoes?: Echoes<M>) {
     this.group = group;
     this.timeoutMs = timeoutMs;
+    this.echoes = echoes;
   }
 
   begin(conditions: Conditions): void {
@@ -39,8 +42,14 @@ export class Stepper<M> {
   step(): void {
     const running = this.group.up.filter(({ id }) => !this.conditions.paused.includes(id));
     const busy = running.find(({ hasWork }) => hasWork);
-    if (busy !== undefined) busy.turn();
+    if (busy !== undefined) this.turn(busy);
     else if (!this.deliver() && !this.complete(running)) this.passTime(running);
+  }
+
+  private turn(member: CoreMember<M>): void {
+    if (this.echoes === undefined) member.turn();
+    // An echo was sent long ago, so today's partition does not hold it back.
+    else for (const flight of this.echoes.turn(member)) this.group.deliver(flight);
   }
 
   private deliver(): boolean {
@@ -57,6 +66,7 @@ export class Stepper<M> {
     group.flights.splice(group.flights.indexOf(flight), 1);
     if (group.random() < lossRate) this.repeated.push(flight);
     if (group.random() >= lossRate) group.deliver(flight);
+    this.echoes?.noteDelivery(flight);
     return true;
   }
 
