@@ -50,7 +50,7 @@ export interface Promised {
   readonly paused: boolean;
 }
 
-/** Rejects `ballot`, because the sender has promised the higher ballot `promised`. */
+/** Rejects `ballot`, because the sender has promised the higher ballot `promised`. A heartbeat is also rejected for one that it has only seen. */
 export interface Nack {
   readonly kind: 'nack';
   readonly ballot: Ballot;

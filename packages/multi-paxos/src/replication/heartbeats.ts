@@ -1,6 +1,7 @@
 import { compareEpochs, noEpoch, sameEpoch } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import { noEntries, queueSend, releaseGrant, send, withGrant, withLeaseRequest } from '@quorate/replicated-log';
+import { higherBallot } from '../ballot.ts';
 import { isInContact } from '../election/check-quorum.ts';
 import { learnRuns } from './choice.ts';
 import { recordChosenElsewhere } from '../catch-up/gaps.ts';
@@ -46,8 +47,10 @@ export function onHeartbeat(state: MultiPaxosState, from: MemberId, message: Hea
   const position = { epoch: ballot, round: readRound };
   // Release the grant even if the heartbeat has an earlier ballot: the next leader's Prepare may have overtaken it.
   if (message.lease !== true) releaseGrant(state, position);
-  if (compareEpochs(ballot, state.promised) < 0)
-    return send(state, from, 'control', { kind: 'nack', ballot, promised: state.promised }, false);
+  // This member follows only the highest ballot that it has seen, even if it has not promised that one. Without a Nack, a leader with a
+  // lower ballot would go on, and the member would stay without a leader for as long as the owner of the higher one is down.
+  const highest = higherBallot(state.promised, state.seen);
+  if (compareEpochs(ballot, highest) < 0) return send(state, from, 'control', { kind: 'nack', ballot, promised: highest }, false);
   observeBallot(state, ballot);
   if (sameEpoch(ballot, state.seen)) state.canvass.cutOff = inContact ? noEpoch : ballot;
   followLeader(state, from, ballot, inContact);
