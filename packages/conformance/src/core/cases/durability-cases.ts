@@ -29,8 +29,8 @@ function waitsForQuorum<M>(subject: CoreSubject<M>): void {
     const leader = group.elect();
     group.commit();
     const { acknowledged } = group.record;
-    // So many disks stop syncing that no quorum is left: the only member's, or those of enough followers.
-    const hanging = voters === 1 ? [leader] : group.others(leader.id).slice(0, (voters + 1) / 2);
+    // These members could elect a leader among themselves, so no commit is safe without one of their disks.
+    const hanging = [...group.others(leader.id), leader].slice(0, subject.kind.votersNeeded?.(voters) ?? (voters + 1) / 2);
     for (const member of hanging) member.syncs = false;
     group.propose(leader, 3);
     group.settle();
@@ -38,7 +38,7 @@ function waitsForQuorum<M>(subject: CoreSubject<M>): void {
     expectEqual(
       group.record.acknowledged,
       acknowledged,
-      `nothing is committed while ${hanging.length} of ${voters} disks do not sync`,
+      `the highest applied index stays the same while ${hanging.length} of ${voters} disks do not sync`,
     );
     for (const member of hanging) {
       member.syncs = true;
@@ -59,7 +59,7 @@ function outlivesSlowDisk<M>(subject: CoreSubject<M>): void {
   const { appliedIndex } = slow;
   group.propose(leader, 3);
   group.until(() => group.record.acknowledged >= acknowledged + 3, 'entries are committed when two of three disks sync');
-  expectEqual(slow.appliedIndex, appliedIndex, 'a member applies nothing while its own disk does not sync');
+  expectEqual(slow.appliedIndex, appliedIndex, "a member's applied index stays the same while its own disk does not sync");
   group.calm();
 }
 
@@ -72,7 +72,7 @@ function waitsForOwnDisk<M>(subject: CoreSubject<M>): void {
   group.propose(leader, 3);
   group.settle();
   group.advance(subject.settleMs / 50);
-  expectEqual(leader.appliedIndex, appliedIndex, 'a leader applies only entries that are durable on its own disk');
+  expectEqual(leader.appliedIndex, appliedIndex, "a leader's applied index stays the same while its own disk does not sync");
   group.calm();
 }
 

@@ -83,12 +83,16 @@ function needsQuorum<M>(subject: CoreSubject<M>): void {
   const { acknowledged } = group.record;
   group.propose(leader, 3);
   group.advance(6 * subject.settleMs);
-  expectEqual(group.record.acknowledged, acknowledged, 'one voter out of three commits nothing alone');
+  expectEqual(group.record.acknowledged, acknowledged, 'one voter out of three cannot raise the highest applied index alone');
   group.crash(leader.id);
   group.restart(leader.id);
   group.advance(6 * subject.settleMs);
   expectThat(!leader.status.role.ready, 'one voter out of three cannot elect itself');
-  expectEqual(group.record.acknowledged, acknowledged, 'one voter out of three commits nothing alone after a restart');
+  expectEqual(
+    group.record.acknowledged,
+    acknowledged,
+    'one voter out of three cannot raise the highest applied index alone after a restart',
+  );
   group.calm();
 }
 
@@ -145,7 +149,11 @@ function learners<M>(subject: CoreSubject<M>): void {
   const { acknowledged } = group.record;
   group.propose(leader);
   group.advance(4 * subject.settleMs);
-  expectEqual(group.record.acknowledged, acknowledged, 'learners do not count towards the quorum');
+  expectEqual(
+    group.record.acknowledged,
+    acknowledged,
+    'learners do not count towards the quorum, so the highest applied index stays the same',
+  );
   for (const learner of [4, 5])
     expectThat(group.member(learner).status.role.role === 'learner', 'a learner never becomes a candidate');
   group.calm();
