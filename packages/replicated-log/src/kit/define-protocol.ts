@@ -22,16 +22,14 @@ const definitionTable: OptionTable<KitProtocol['definition']> = {
       accepts: (value) => typeof value === 'object' && Object.values(value ?? {}).every(isStorable),
     },
     failover: { oneOf: [true, false] },
-    electsThroughPartialLinks: { oneOf: [true, false] },
-    votersNeeded: { type: 'function' },
+    quorums: { type: 'function' },
     create: { type: 'function' },
   },
   defaults: {
     formatVersion: 1,
     stored: {},
     failover: true,
-    electsThroughPartialLinks: false,
-    votersNeeded: (voters) => Math.floor(voters / 2) + 1,
+    quorums: (voters) => ({ elect: Math.floor(voters / 2) + 1, commit: Math.floor(voters / 2) + 1 }),
   },
 };
 
@@ -75,14 +73,17 @@ export function defineProtocol<const D extends MessageDeclarations, S extends ob
 }
 
 function kindOf(protocol: KitProtocol): CoreKind<Message> {
-  const { name, formatVersion, failover, electsThroughPartialLinks, votersNeeded } = protocol.definition;
+  const { name, formatVersion, failover, quorums } = protocol.definition;
   return {
     protocol: name,
     formatVersion,
     needs: { fifoLinks: true },
-    abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: false, electsThroughPartialLinks, failover },
+    abilities: { outOfOrderChoice: false, quorumReads: false, reconfigure: false, electsThroughPartialLinks: false, failover },
     electionTimeoutMs: protocol.electionTimeoutMs,
-    votersNeeded,
+    votersNeeded(voters) {
+      const { elect, commit } = quorums(voters);
+      return Math.max(elect, commit);
+    },
     baseAt: (_index, _config, epoch = { round: 1, owner: 0 }) => ({
       epoch,
       core: new Uint8Array(0),

@@ -6,11 +6,4 @@
  */
 
 export { defineProtocol } from './define-protocol.ts';
-export type {
-  LogSlice,
-  MessageDeclarations,
-  MessageOf,
-  ProtocolDefinition,
-  ProtocolHandlers,
-  ProtocolMember,
-} from './protocol.ts';
+export type { LogSlice, MessageOf, ProtocolHandlers, ProtocolMember } from './protocol.ts';

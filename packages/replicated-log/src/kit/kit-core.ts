@@ -44,9 +44,7 @@ export class KitCore implements Core<Message> {
   constructor({ definition, messages, heartbeatMs, electionTimeoutMs }: KitProtocol, setup: CoreSetup) {
     const state = recoverState(setup, definition.stored);
     const timeoutTicks = Math.ceil(electionTimeoutMs / heartbeatMs);
-    const quorum = definition.votersNeeded(setup.genesis.voters.length);
-    if (!Number.isInteger(quorum) || quorum < 1 || quorum > setup.genesis.voters.length)
-      throw misuse(`votersNeeded returned ${quorum}. Return an integer from 1 to the number of voters.`);
+    const quorum = readQuorum(definition, setup.genesis.voters.length);
     this.#setup = setup;
     this.#heartbeatMs = heartbeatMs;
     this.#nextTick = setup.now + heartbeatMs;
@@ -209,6 +207,16 @@ export class KitCore implements Core<Message> {
       detail: { stored: { ...state.stored }, streams: progress, counters: { malformed: state.counters.malformed } },
     };
   }
+}
+
+/** A quorum that commits overlaps every quorum that elects, so it can also confirm a read. */
+function readQuorum({ quorums }: KitProtocol['definition'], voters: number): number {
+  const sizes: Partial<ReturnType<typeof quorums>> | undefined = quorums(voters);
+  const { elect = 0, commit = 0 } = sizes ?? {};
+  if ([elect, commit].every((size) => Number.isInteger(size) && size <= voters) && elect + commit > voters) return commit;
+  throw misuse(
+    `quorums(${voters}) returned ${JSON.stringify(sizes)}. Return { elect, commit }: two integers up to ${voters} whose sum is above ${voters}.`,
+  );
 }
 
 function isSameRole(a: RoleChange, b: RoleChange): boolean {

@@ -1,6 +1,5 @@
 import { noops } from '@quorate/interface';
 import type { CoreSetup, Index, MemberId } from '@quorate/interface';
-import { epochAt } from '../log/entry-log.ts';
 import { appendEntries } from '../log/written-log.ts';
 import { gateOfThisTurn, queueSend } from '../outbox.ts';
 import { rejectMessage } from '../turn.ts';
@@ -83,7 +82,6 @@ export function createMember(parts: MemberParts, setup: CoreSetup, timeoutTicks:
       get commit() {
         return state.commitIndex;
       },
-      epochAt: (index: Index) => epochAt(log, index),
     }),
     ...roleMethods(parts),
     ...sendingMethods(parts),

@@ -19,12 +19,9 @@ export const readMessages = {
   'kit:readIndex': { incarnation: 'count', context: 'count', index: 'count' },
 } as const;
 
-const isCountValue = (value: unknown): boolean => isCount(value as number);
 const fieldTests = {
-  count: isCountValue,
-  counts: (value: unknown) => Array.isArray(value) && value.every(isCountValue),
+  count: (value: unknown) => isCount(value as number),
   boolean: (value: unknown) => typeof value === 'boolean',
-  string: (value: unknown) => typeof value === 'string',
   slice: isSlice,
 };
 
@@ -61,7 +58,7 @@ export class Messages {
     const shape = problem === undefined ? this.#shapes.get(given.type) : undefined;
     if (shape === undefined) throw misuse(`cannot send ${problem}: ${describe(given)}. Make it agree with "messages".`);
     const message: Record<string, unknown> = { type: given.type };
-    for (const [name, type] of shape.fields) message[name] = type === 'counts' ? [...(given[name] as number[])] : given[name];
+    for (const [name] of shape.fields) message[name] = given[name];
     for (const name in given)
       if (!(name in message)) throw misuse(`the message ${given.type} has no field ${name}. Declare it in "messages".`);
     if (shape.slice === undefined) return { message: message as Message, entries: noEntries };

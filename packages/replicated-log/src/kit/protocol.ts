@@ -16,21 +16,17 @@ export interface LogSlice {
 }
 
 /**
- * The fields of each type of message. A `count` is a safe integer from 0 on, such as an index, an epoch or a member's id, and
- * `counts` is an array of them. A message has at most one `slice`.
+ * The fields of each type of message. A `count` is a safe integer from 0 on, such as an index, an epoch or a member's id. A
+ * message has at most one `slice`.
  */
-export type MessageDeclarations = Readonly<
-  Record<string, Readonly<Record<string, 'count' | 'counts' | 'boolean' | 'string' | 'slice'>>>
->;
+export type MessageDeclarations = Readonly<Record<string, Readonly<Record<string, 'count' | 'boolean' | 'slice'>>>>;
 
 /** A message of one of the declared types, such as `{ type: 'prepareOk', view: 3, op: 17 }`. */
 export type MessageOf<D extends MessageDeclarations, T extends keyof D = keyof D> = {
   [Type in T]: { readonly type: Type } & {
     readonly [Field in keyof D[Type]]: {
       count: number;
-      counts: readonly number[];
       boolean: boolean;
-      string: string;
       slice: LogSlice;
     }[D[Type][Field]];
   };
@@ -47,10 +43,11 @@ export interface ProtocolDefinition<D extends MessageDeclarations, S extends obj
   readonly stored?: S;
   /** False if no other member replaces a failed leader. Default: true. */
   readonly failover?: boolean;
-  /** True if a leader is elected even when only one member reaches the others. Default: false. */
-  readonly electsThroughPartialLinks?: boolean;
-  /** How many voters, the leader included, must answer to confirm a read. They must overlap every electing quorum. Default: a majority. */
-  readonly votersNeeded?: (voters: number) => number;
+  /**
+   * Returns how many of the voters your handlers need to elect a leader and to commit, the leader included. The sum must be above
+   * `voters`. The kit confirms a read with `commit` voters. Default: a majority for both.
+   */
+  readonly quorums?: (voters: number) => { readonly elect: number; readonly commit: number };
   /** Called at each start of a member. It holds the protocol's volatile state, and returns its handlers. */
   readonly create: (member: ProtocolMember<D, S>) => ProtocolHandlers<D>;
 }
@@ -104,8 +101,6 @@ export interface ProtocolMember<D extends MessageDeclarations, S extends object 
     /** The last index that is on this member's disk. */
     readonly durable: Index;
     readonly commit: Index;
-    /** Returns the epoch of an entry, or undefined if it is compacted or beyond the end. */
-    epochAt(index: Index): number | undefined;
   };
   /** Makes this member a follower in an epoch. Like `elect` and `lead`, it ends all streams if the epoch, role or leader changes. */
   follow(epoch: number, leader?: MemberId): void;

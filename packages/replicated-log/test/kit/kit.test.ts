@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import { defineProtocol } from '../../src/kit/index.ts';
 import type { ProtocolHandlers, ProtocolMember } from '../../src/kit/index.ts';
 
-const messages = { append: { slice: 'slice' }, note: { n: 'count', ids: 'counts', is: 'boolean', text: 'string' } } as const;
+const messages = { append: { slice: 'slice' }, note: { n: 'count', is: 'boolean' } } as const;
 type Member = ProtocolMember<typeof messages, { votedFor: number }>;
 type Handlers = ProtocolHandlers<typeof messages>;
 
 const genesis = { id: 0, voters: [1, 2], learners: [], members: [] };
 const limits = { uncommittedBytes: 99, windowBytes: 99, windowMessages: 4, memoryBytes: 99, messageBytes: 99, tailBytes: 0 };
 const epochOf = (round: number) => ({ round, owner: 0 });
-const note = { type: 'note', n: 1, ids: [2], is: true, text: 'a' } as const;
+const note = { type: 'note', n: 1, is: true } as const;
 const threeOnDisk = { ...emptyRecovered, commit: 3, runs: [{ from: 1, to: 3, epoch: epochOf(1) }] };
 const meta: SnapshotMeta = {
   id: 's-9',
@@ -91,7 +91,7 @@ test('a slice that contradicts a committed entry closes the link, and changes no
 test('the codec returns what was encoded, and refuses fields of another type', () => {
   const { codec } = start(() => ({}));
   expect(codec.decode(codec.encode(note))).toEqual(note);
-  const heads = ['', '7', '["other"]', '["note",-1,[],true,""]', '["note",1,[0.5],true,""]', '["append",[1,1,{}]]'];
+  const heads = ['', '7', '["other"]', '["note",-1,true]', '["note",0.5,true]', '["note",1,1]', '["append",[1,1,{}]]'];
   expect(heads.map((head) => codec.decode(encodeText(head)))).toEqual(heads.map(() => undefined));
 });
 
@@ -116,6 +116,38 @@ test.each<[string, object]>([
   ['synchronous function', { async tick() {} }],
 ])('wrong handlers get E_USAGE: %s', (advice, handlers) => {
   expect(() => start(() => handlers)).toThrow(new RegExp(`^E_USAGE: .*${advice}`, 'u'));
+});
+
+function withQuorums(elect: number, commit: number) {
+  const kind = defineProtocol({
+    name: 'trial',
+    messages: {},
+    quorums: () => ({ elect, commit }),
+    create: (member) => (member.lead(1), { on: {}, endOfTurn: () => member.commit(member.log.durable) }),
+  }).core();
+  const setup = { self: 1, incarnation: 1, genesis, recovered: emptyRecovered, random: () => 0, limits, now: 0, tracing: false };
+  return { kind, core: kind.create(setup) };
+}
+
+test.each([
+  [2, 1, [1]],
+  [1, 2, []],
+])('if %i elect and %i commit, the larger quorum is needed, and the one that commits confirms a read', (elect, commit, read) => {
+  const { kind, core } = withQuorums(elect, commit);
+  core.drain(0);
+  core.step({ type: 'persisted', write: 1 }, 0);
+  core.drain(0);
+  core.step({ type: 'applied', index: 1 }, 0);
+  core.step({ type: 'read', context: 1, from: 'leader' }, 0);
+  expect([kind.votersNeeded?.(2), core.drain(0).reads.map(({ index }) => index)]).toEqual([2, read]);
+});
+
+test.each([
+  [1, 1],
+  [3, 1],
+  [1.5, 2],
+])('quorums of %d and %d among two voters get E_USAGE', (elect, commit) => {
+  expect(() => withQuorums(elect, commit)).toThrow(/^E_USAGE: quorums\(2\)/u);
 });
 
 test('a member cannot be used outside its handlers', () => {
