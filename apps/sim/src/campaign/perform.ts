@@ -10,7 +10,7 @@ import { injectedBugNamed } from '../injected-bugs/catalogue.ts';
 import { detectInjectedBug } from '../injected-bugs/detect.ts';
 import { asideFirst, detectAsideFirst } from '../lifecycle/lifecycle-bugs.ts';
 import { nodeCrc32 } from '../node-crc32.ts';
-import { benchSystems, systemProtocol } from '../view/bench-systems.ts';
+import { benchSystems, partsAt, systemProtocol } from '../view/bench-systems.ts';
 import { protocolNamed } from '../protocols.ts';
 import type { SeedReport } from '../run-seed.ts';
 import { runName } from '../services.ts';
@@ -40,9 +40,9 @@ export async function perform(task: Task): Promise<Answer> {
   return { kind: 'plan', violations, ...(describe && violations.length > 0 && { description: describe() }) };
 }
 
-async function performScenario({ config, protocol: name, scenario, untilMs }: ScenarioTask): Promise<ScenarioAnswer> {
+async function performScenario({ config, isParts, protocol: name, scenario, untilMs }: ScenarioTask): Promise<ScenarioAnswer> {
   try {
-    const system = (await benchSystems(config))?.[name];
+    const system = isParts === true ? await partsAt(config) : (await benchSystems(config))?.[name];
     const protocol =
       system === undefined ? (await configAt(config)).fuzzer.protocolNamed(name) : await systemProtocol(name, system, scenario);
     invariant(protocol !== undefined, 'the protocol name must have been validated with the config');

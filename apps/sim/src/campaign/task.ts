@@ -37,6 +37,8 @@ export interface PlanTask extends SubjectNames {
 export interface ScenarioTask {
   readonly kind: 'scenario';
   readonly config: string;
+  /** True if `config` is the path of a module of parts. */
+  readonly isParts?: boolean;
   readonly protocol: string;
   readonly scenario: Scenario;
   readonly untilMs: number;

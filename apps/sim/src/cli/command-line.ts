@@ -58,10 +58,12 @@ const commands: Readonly<Record<CommandName, Subcommand>> = {
       'RUN is a link from the page, in quotes, or the name of a lesson. Its trace hashes go to stderr, the URL to stdout.',
       'With --config, each core in its protocols plays in a further lane, under the same requests and faults.',
       'So does each system with a core of its own, if the module is a config of quorate-bench.',
+      'With --parts, the core of that module gets a lane.',
       "With --seed, --plan or a config's replay, the page shows that run and stands at the violated invariant.",
       'Exit codes: 0 stopped with Ctrl-C; 64 invalid command line; 65 invalid link, plan or config; 74 unreadable file or unavailable port.',
       '',
       'Example: quorate-sim view split-brain',
+      'Example: quorate-sim view --parts my-protocol.mjs',
       'Example: quorate-sim view --config my-protocol.fuzz.mjs',
       'Example: quorate-sim view --protocol raft --seed 17 --seconds 60',
     ],
@@ -160,7 +162,7 @@ function withDefault(flag: FlagDefinition): FlagDefinition {
 
 function viewProblems(runs: readonly string[], given: ReadonlySet<string>): string[] {
   if (runs.length > 1) return ['E_USAGE: view takes one link or lesson. Put a link in quotes.'];
-  const flag = [...given].find((name) => name !== 'port' && name !== 'config');
+  const flag = [...given].find((name) => !['port', 'config', 'parts'].includes(name));
   return runs.length === 0 || flag === undefined
     ? []
     : [`E_FLAG_CONFLICT: --${flag} belongs to a seed or plan, and cannot be combined with a link or lesson. Remove one of them.`];
@@ -178,8 +180,10 @@ function checkProblems(values: ReadonlyMap<string, FlagValue>, given: ReadonlySe
 function contradictions(name: CommandName, values: ReadonlyMap<string, FlagValue>, given: ReadonlySet<string>): string[] {
   if (name === 'merge') return [];
   if (name === 'check') return checkProblems(values, given);
-  if (given.has('parts') && (!given.has('plan') || given.has('config')))
-    return ['E_FLAG_CONFLICT: view takes --parts only with the --plan of a failed check, and without --config.'];
+  if (given.has('parts') && (!given.has('plan') || given.has('config'))) {
+    const idle = [...given].filter((flag) => !['parts', 'plan', 'port'].includes(flag));
+    return idle.map((flag) => `E_FLAG_CONFLICT: --${flag} cannot be combined with --parts. Remove one of them.`);
+  }
   if (given.has('config') && given.has('workload'))
     return ['E_FLAG_CONFLICT: --workload cannot be combined with --config, which has its own workload. Remove one of them.'];
   if (given.has('config') && given.has('quiesce'))

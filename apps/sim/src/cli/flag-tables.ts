@@ -202,7 +202,10 @@ export const replayFlags: readonly FlagDefinition[] = [
 /** The flags of `view`. */
 export const viewFlags: readonly FlagDefinition[] = [
   ...oneRun,
-  { ...parts, help: 'the module that check was given, to show the --plan of its failure' },
+  {
+    ...parts,
+    help: 'a module with your core and codec, which gets a lane; with --plan, shows a run that failed in the simulated clusters of check',
+  },
   { name: 'port', kind: 'integer', default: '0', min: 0, max: 65_535, help: 'the port on 127.0.0.1; 0 chooses a free one' },
 ];
 

@@ -1,11 +1,13 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
+import { resolve } from 'node:path';
 import { formatLink, parseLink, Recorder, runScenario } from '@quorate/playground';
 import type { Link, ProtocolName } from '@quorate/playground';
 import { skipStaleMembers } from '@quorate/simulator';
 import type { Observer, SimulationContext } from '@quorate/simulator';
 import type { Executor } from '../campaign/task.ts';
+import { loadCore } from '../check/core-under-test.ts';
 import { nodeCrc32 } from '../node-crc32.ts';
 import { protocolNamed, protocolNames } from '../protocols.ts';
 import { OwnLanes, ownProtocols } from '../view/own-lanes.ts';
@@ -54,6 +56,7 @@ async function viewOf({ values, config, given, run, systems }: ViewInput, io: Co
     const chosen = await chosenPlan(values, config);
     return 'problem' in chosen ? chosen : seedView(chosen, io);
   }
+  if (given.has('parts')) return partsView(String(values.get('parts')), run, io);
   if (systems !== undefined && systems.names.length > 0) return lanesView(systems, run, io);
   if (config === undefined) return scenarioView(run, io);
   const names = ownProtocols(config);
@@ -64,12 +67,20 @@ async function viewOf({ values, config, given, run, systems }: ViewInput, io: Co
   return lanesView({ path: config.path, names }, run, io);
 }
 
+async function partsView(path: string, run: string | undefined, io: CommandIo): Promise<View | Refusal> {
+  if (!existsSync(path)) return { problem: `E_FILE: there is no file ${resolve(path)}. Correct --parts.`, exit: 74 };
+  const core = await loadCore({ parts: path });
+  if ('problem' in core) return { ...core, exit: 65 };
+  const { name } = core.protocol;
+  // A variant of a built-in core keeps the name of that core, which has a lane already.
+  return lanesView({ path, names: [protocolNamed(name) === undefined ? name : `your ${name}`], isParts: true }, run, io);
+}
+
 function lanesView(config: LaneConfig, run: string | undefined, io: CommandIo): View | Refusal {
   const view = scenarioView(run, io);
   if ('problem' in view) return view;
-  io.stderr(
-    `Further lanes: ${config.names.join(', ')}. They run the page's requests and faults, not the config's state or storage.\n`,
-  );
+  const unused = config.isParts === true ? "the module's storage or transport" : "the config's state or storage";
+  io.stderr(`Further lanes: ${config.names.join(', ')}. They run the page's requests and faults, not ${unused}.\n`);
   return { ...view, config };
 }
 

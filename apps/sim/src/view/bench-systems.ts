@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ConsensusError } from '@quorate/interface';
 import type { Scenario } from '@quorate/playground';
-import { createProtocol, isObject, PartError } from '@quorate/server/internal';
+import { createProtocol, importParts, isObject, PartError } from '@quorate/server/internal';
 import type { Parts } from '@quorate/server/service';
 import type { SimulatedProtocol } from '@quorate/testing/seeds';
 
@@ -21,6 +21,13 @@ export function ownSystems(systems: Readonly<Record<string, Parts>>): readonly s
   const isOwn = (parts: Parts | null | undefined): boolean =>
     typeof (parts?.core ?? '') !== 'string' || parts?.codec !== undefined;
   return Object.entries(systems).flatMap(([name, parts]) => (isOwn(parts) ? [name] : []));
+}
+
+/** Imports a module of parts, which gets a lane like one system. Rejects with `E_USAGE` if it is invalid. */
+export async function partsAt(path: string): Promise<Parts> {
+  const parts = await importParts(path);
+  if (Array.isArray(parts)) throw new ConsensusError('E_USAGE', parts.join(' '), 'not-applied');
+  return parts;
 }
 
 /** Creates the protocol of a system. All members get the core of the first. Rejects with `E_USAGE` if a part cannot be created. */

@@ -10,6 +10,8 @@ const maxWaiting = 16;
 export interface LaneConfig {
   readonly path: string;
   readonly names: readonly string[];
+  /** True if the file is a module of parts, which has one protocol. */
+  readonly isParts?: boolean;
 }
 
 /** Returns the names of the protocols that a config gives as cores. Those that it gives by name have a lane anyway. */
@@ -47,7 +49,8 @@ export class OwnLanes {
     if ('problem' in link) return refusal(400, link.problem);
     if (!(untilMs >= 0)) return refusal(400, 'until must be a number of milliseconds.');
     if (this.waiting >= maxWaiting) return refusal(503, 'Too many runs are waiting. Close other tabs, and reload the page.');
-    const task = { kind: 'scenario', config: this.config.path, protocol, scenario: link.scenario, untilMs } as const;
+    const { path: config, isParts = false } = this.config;
+    const task = { kind: 'scenario', config, isParts, protocol, scenario: link.scenario, untilMs } as const;
     const turn = this.last.then(() => (isWanted() ? this.executor.run(task) : undefined));
     this.waiting += 1;
     this.last = Promise.allSettled([turn]).then(() => (this.waiting -= 1));

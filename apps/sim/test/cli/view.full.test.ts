@@ -71,6 +71,9 @@ describe('quorate-sim view', () => {
     [['--protocol', 'zab'], 64, 'needs either --seed N or --plan FILE'],
     [['--config', configOf('counter')], 64, 'has no core to play'],
     [['election', '--config', configOf('counter')], 64, 'remove --config'],
+    [['--parts', 'missing.mjs'], 74, 'there is no file'],
+    [['--parts', configOf('counter')], 65, 'E_PARTS'],
+    [['--parts', 'a.mjs', '--seed', '1'], 64, '--seed cannot be combined with --parts'],
     [['--plan', 'missing.json'], 74, 'E_PLAN_READ'],
   ])('refuses %j', async (words, exit, text) => {
     const io = new FakeIo();
@@ -96,6 +99,14 @@ describe('quorate-sim view', () => {
       ask({ protocol: 'flexible' }, { 'sec-fetch-site': 'cross-site' }),
     ];
     expect((await Promise.all(refused)).map(({ status }) => status)).toEqual([404, 400, 400, 403]);
+  });
+
+  test('gives a lane to a module of parts', async () => {
+    const parts = fileURLToPath(new URL('../../../../apps/examples/viewstamped/src/viewstamped.mjs', import.meta.url));
+    const { url } = await view('--parts', parts);
+    expect((await (await fetch(url)).text()).match(/(?<="quorate-lane" content=")[^"]*/gu)).toEqual(['viewstamped']);
+    const lane = await fetch(new URL('lane.json?protocol=viewstamped&link=members%3D3&until=1000', url));
+    expect(await lane.json()).toMatchObject({ recording: { title: 'viewstamped', toMs: 1000 } });
   });
 
   test('gives a lane to each system of a bench config that has its own core', async () => {
