@@ -1,5 +1,5 @@
 import { duration } from '../campaign/progress.ts';
-import { restrictions, unknownShare } from '../report/report.ts';
+import { unknownShare } from '../report/report.ts';
 import type { StageResult } from './checker.ts';
 
 /** A failure of `check`, with the ways to study it. */
@@ -32,8 +32,9 @@ export interface CheckReport {
 /** What `check` leaves out for every core. */
 export const neverChecked: readonly string[] = [
   'all other orders of events: the search is bounded and no proof, and --effort makes it longer',
-  'leader leases, quiescing groups, a change of protocol, and members with different versions or options',
-  ...restrictions.slice(0, 3),
+  'reads with a leader lease, idle groups that stop their heartbeats, and a change to or from another protocol',
+  'members with different versions or options of the core: test an upgrade yourself',
+  'disk damage that no core can repair: in the last write to a journal, or on a majority of the members',
 ];
 
 /** Returns the verdict of stages that have ended without a failure. */
@@ -76,12 +77,13 @@ export function failureLines({
   trace,
   lastLines = [],
 }: Omit<CheckFailure, 'stage'>): string[] {
-  const fields = { broken: property, seen: text, run, again: reproduce, view, trace };
+  const indent = ' '.repeat(10);
+  const fields = { expected: property, seen: text, run, again: reproduce, view, trace };
   return [
     ...Object.entries(fields).flatMap(([name, value]) =>
-      value === undefined ? [] : [`${`${name}:`.padEnd(8)}${value.replaceAll('\n', '\n        ')}`],
+      value === undefined ? [] : [`${`${name}:`.padEnd(indent.length)}${value.replaceAll('\n', `\n${indent}`)}`],
     ),
-    ...lastLines.map((line) => `        ${line}`),
+    ...lastLines.map((line) => indent + line),
   ];
 }
 

@@ -1,5 +1,5 @@
-import type { Core, CoreInput, CoreKind, CoreSetup, MessageCodec } from '@quorate/interface';
-import type { CheckTask, Finding } from './check-task.ts';
+import type { Core, CoreInput, CoreKind, CoreSetup, MemberId, MessageCodec } from '@quorate/interface';
+import type { CheckTask, Finding, Step } from './check-task.ts';
 import { inputText } from './core-trace.ts';
 
 /** A core that is called this often without any news from outside its member will never end its turn. */
@@ -9,13 +9,18 @@ const ownInputs: ReadonlySet<string> = new Set(['fetched', 'persisted', 'applied
 /**
  * Wraps the cores of one step, and records the first one that throws or hangs. The replica reports such an exception as an internal error
  * of its own, and nothing inside a thread can interrupt a loop, so neither would otherwise be traced back to the core.
+ *
+ * If all members are correct, it also stops the run when a core refuses a message. Such a core has noticed a violation of safety, after
+ * which the group would merely stall, and fail much later for the wrong reason.
  */
 export class CoreGuard {
   finding: Finding | undefined;
   private readonly pulse: Int32Array;
   private readonly hangsAt: number | undefined;
+  private readonly forbidsRefusals: boolean;
 
-  constructor({ pulse = new Int32Array(1), hangsAt }: Pick<CheckTask, 'pulse' | 'hangsAt'>) {
+  constructor({ pulse = new Int32Array(1), hangsAt, step }: Pick<CheckTask, 'pulse' | 'hangsAt' | 'step'>) {
+    this.forbidsRefusals = hasOnlyCorrectMembers(step);
     this.pulse = pulse;
     this.hangsAt = hangsAt;
   }
@@ -76,7 +81,10 @@ export class CoreGuard {
       drain: (now) => {
         if (++callsWithoutNews > maxCallsWithoutNews)
           this.stop(`${place('drain')} asked for more work ${maxCallsWithoutNews} times in a row`);
-        return call('drain', () => core.drain(now));
+        const effects = call('drain', () => core.drain(now));
+        const closed = this.forbidsRefusals ? effects.closes?.[0] : undefined;
+        if (closed !== undefined && call('status', () => hasRefused(core))) this.refused(setup.self, closed.reason);
+        return effects;
       },
       ...(core.progress && { progress: (peer, progress, now) => call('progress', () => core.progress?.(peer, progress, now)) }),
       cached: (from, maxBytes) => call('cached', () => core.cached(from, maxBytes)),
@@ -85,10 +93,32 @@ export class CoreGuard {
     };
   }
 
+  private refused(member: MemberId, reason: string): never {
+    const text = `Member ${member} refused a message, and closed the link: ${reason}`;
+    this.finding ??= { property: 'No member refuses a message that a peer with the same core has sent.', text };
+    throw new Error(text);
+  }
+
   private stop(text: string): never {
     this.finding ??= { property: 'A core and its codec end every turn.', text, hangs: true };
     throw new Error(text);
   }
+}
+
+/** The suite forges messages in some cases, and the simulator gives members damaged, empty or stale disks. */
+function hasOnlyCorrectMembers(step: Step): boolean {
+  return step.kind === 'case' ? !forgesMessages(step.name) : step.kind === 'search' || step.kind === 'faults';
+}
+
+/** True if the suite's case of this name gives a core messages that no core has sent. */
+export function forgesMessages(caseName: string): boolean {
+  return caseName.startsWith('never throws');
+}
+
+/** A core may also close a link to end a session, as ZAB does. Only its counter tells that from a refusal. */
+function hasRefused(core: Pick<Core<unknown>, 'status'>): boolean {
+  const detail = core.status().detail as { readonly counters?: { readonly malformed?: number } } | undefined;
+  return (detail?.counters?.malformed ?? 0) > 0;
 }
 
 /** Returns the same protocol with another `create`. A core may be an instance of a class, whose methods a spread would lose. */

@@ -84,9 +84,11 @@ function survey(core: CoreUnderTest, guarded: Wrap): Partial<CheckAnswer> {
   return {
     survey: { protocol: core.protocol.name, cases: cases.filter(({ skipped }) => !skipped).map(({ title }) => title) },
     notChecked: [
-      ...[...new Set(reasons)].map(
-        (why) => `${reasons.filter((each) => each === why).length} of the suite's cases, because ${why}`,
-      ),
+      ...(reasons.length === 0
+        ? []
+        : [
+            `${reasons.length} of the suite's cases, which do not apply to what the core declares:${[...new Set(reasons)].map((why) => `\n    ${why}`).join('')}`,
+          ]),
       ...leftOutOf(core.protocol),
       ...otherParts.map((field) => `the module's ${field}: only its core and codec are used`),
     ],

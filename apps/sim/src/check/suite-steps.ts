@@ -7,7 +7,7 @@ import type { CoreSubject } from '@quorate/conformance/core';
 import { runAimedFaults } from '@quorate/conformance/internal';
 import type { CoreKind } from '@quorate/interface';
 import type { CheckAnswer, Finding } from './check-task.ts';
-import { withCreate } from './core-guard.ts';
+import { forgesMessages, withCreate } from './core-guard.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
 
 /** Changes a core, for example to watch it. */
@@ -45,7 +45,9 @@ function subjectOf(core: CoreUnderTest, wrap: Wrap): CoreSubject<unknown> {
     return wrap(core.kindFor(voters)).create(setup);
   });
   const impossible = (): never => {
-    throw new NotApplicable('that the core closes the link after an invalid message: give such messages to coreSuite');
+    throw new NotApplicable(
+      'that the core refuses invalid messages: list some as "impossible" in a test with coreSuite of @quorate/conformance',
+    );
   };
   // Five election timeouts leave room for a split vote. The replica assumes the same default.
   const settleMs = 5 * (usual.electionTimeoutMs ?? 1000);
@@ -84,7 +86,9 @@ export async function runCodec(core: CoreUnderTest, wrap: Wrap, log?: (line: str
   }
   return {
     counts: { cases: cases.length, 'sample messages': samples.length },
-    notChecked: ['the codec with numbers up to 2^53 - 1, and with invalid or newer messages: give such samples to codecSuite'],
+    notChecked: [
+      'the codec with numbers up to 2^53 - 1, and with invalid or newer messages: unless the kit made it, test it with codecSuite of @quorate/conformance',
+    ],
   };
 }
 
@@ -103,7 +107,7 @@ async function sentMessages(core: CoreUnderTest, wrap: Wrap): Promise<readonly u
     });
   // The other cases take long, or provoke answers to malformed messages. A case that fails is reported by its own stage.
   for (const { title, skipped } of casesOf(core, wrap))
-    if (!skipped && !/^never throws|\(seed \d+\)$/u.test(title)) await runCase(core, listening, title);
+    if (!skipped && !forgesMessages(title) && !/\(seed \d+\)$/u.test(title)) await runCase(core, listening, title);
   const all = [...byShape.values()];
   return all.filter((_, i) => i % Math.ceil(all.length / maxSamples) === 0);
 }
@@ -120,8 +124,12 @@ function shapeOf(value: unknown): string {
 
 /** The message of a `ConformanceFailure` is the rule that should have held. Any other error comes from using a malformed result. */
 export function brokenRule(error: unknown, where: string): Finding {
-  if (error instanceof ConformanceFailure)
-    return { property: error.message.replace(/^expectation failed: /u, ''), text: `This does not hold ${where}.` };
+  if (error instanceof ConformanceFailure) {
+    const rule = error.message.replace(/^expectation failed: /u, '');
+    // A rule may end with what was observed: in parentheses, or as the difference between two values.
+    const [, property = rule, seen] = /^(.+?) \((.+)\)$/su.exec(rule) ?? /^(.+?): (the value\b.+)$/su.exec(rule) ?? [];
+    return { property, text: `This failed ${where}${seen === undefined ? '.' : `: ${seen}`}` };
+  }
   const stack = String((error as Error | undefined)?.stack ?? error);
   return { property: 'A core and its codec return what their contracts describe.', text: `An exception ${where}: ${stack}` };
 }

@@ -65,10 +65,30 @@ describe('a failure of check', { timeout: 120_000 }, () => {
     expect(lines).toMatch(/send +to n\d.*vote[^]*receive +from n\d/iu);
   });
 
+  test('is the first refusal of a correct message, and not the stall that follows', async () => {
+    const refusing = `{ core: raftWith((core) => ({
+      step: (input, now) => core.step(input.entries?.length > 0 ? { ...input, message: {} } : input, now),
+    })) }`;
+    const { property, text, lines } = await failureOf(writeParts(folder, refusing), ['case']);
+    expect(property).toMatch(/^No member refuses a message/u);
+    expect(text).toMatch(/^Member \d refused a message, and closed the link: \w/u);
+    expect(lines.trimEnd().split('\n').at(-1)).toMatch(/receive +from n\d/u);
+  });
+
+  test('separates the expectation from what was seen', async () => {
+    const { out } = await check(['--parts', writeParts(folder, staleReads), '--trace-dir', folder], ['search', 'faults']);
+    expect(out).toMatch(/^expected: a read index covers [^(\n]*\nseen: +This failed with three members, after ".*": .*\d/mu);
+    expect(out).toMatch(/\[\d+ of epoch \d+: /u);
+  });
+
   test('in the codec comes from messages that the core has sent', async () => {
     const codec = `{ protocol: 'raft', version: 1, encode: () => new Uint8Array(1), decode: () => undefined }`;
-    const { stage, property } = await failureOf(writeParts(folder, `{ core: 'raft', codec: ${codec} }`), ['codec']);
-    expect([stage, property]).toEqual(['codec suite', expect.stringMatching(/^decode accepts the output of encode .*term/u)]);
+    const { stage, property, text } = await failureOf(writeParts(folder, `{ core: 'raft', codec: ${codec} }`), ['codec']);
+    expect([stage, property, text]).toEqual([
+      'codec suite',
+      'decode accepts the output of encode',
+      expect.stringContaining('term'),
+    ]);
   });
 
   test('in the exploration has its faults and messages', async () => {

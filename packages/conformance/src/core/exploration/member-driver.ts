@@ -159,9 +159,10 @@ export class MemberDriver<M> {
   }
 }
 
-/** Formats entries with their first index and their epoch, as in `[3@2.0 noop]`. */
+/** Formats entries with their first index and their epoch, as in `[3 of epoch 2: noop]`. */
 export function describeEntries(batch: EntryBatch): string {
-  let text = `[${batch.first}@${batch.epoch.round}.${batch.epoch.owner}`;
+  const { round, owner } = batch.epoch;
+  let text = `[${batch.first} of ${owner === 0 ? `epoch ${round}` : `ballot ${round}.${owner}`}:`;
   for (let i = 0; i < batch.count; i++) text += ` ${textOf(batch, batch.first + i)}`;
   return `${text}]`;
 }
