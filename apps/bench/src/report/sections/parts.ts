@@ -33,8 +33,10 @@ function partLabels({ cells }: BenchResult, system: SystemUnderTest): PartNames 
   const label = (kind: string, name: string): string => (isOfSystem(name) ? `${kind} of ${name}` : name);
   const { protocol, transport, storage } = partsOf(system);
   const [core = '', ...codecs] = protocol.split(', codec ');
+  const ofParts = [label('core', core), ...codecs.map((name) => `codec ${isOfSystem(name) ? 'of ' : ''}${name}`)].join(', ');
   return {
-    protocol: [label('core', core), ...codecs.map((name) => `codec ${isOfSystem(name) ? 'of ' : ''}${name}`)].join(', '),
+    // A core and a codec of the same name are one protocol.
+    protocol: codecs[0] === core ? core : ofParts,
     transport: label('transport', transport),
     storage: label('storage', storage),
   };
