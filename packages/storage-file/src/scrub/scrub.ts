@@ -26,10 +26,15 @@ const maxRetryMs = 60_000;
 /** The failures that mean damage. Any other one, such as a lack of file descriptors, says nothing about the data. */
 const damageCodes = /^E_(?:JOURNAL_\w+|SNAP_\w+|\w+_DAMAGED|DISK_IO)$/u;
 
+/** Says whether the whole directory may have been deleted or moved. */
+interface Presence {
+  mayBeMissing(done: (mayBe: boolean) => void): void;
+}
+
 /** Reads all files of a storage slowly, again and again, and has those repaired that fail two checks in a row. */
 export class Scrub {
   readonly #host: JournalContext['host'];
-  readonly #presence: JournalContext['presence'];
+  readonly #presence: Presence | undefined;
   readonly #reads: ThrottledReads;
   readonly #targets: () => ScrubTarget[];
   readonly #intervalMs: number;
@@ -40,7 +45,7 @@ export class Scrub {
   #isStopped = false;
 
   constructor(
-    context: Pick<JournalContext, 'disk' | 'host' | 'presence'>,
+    context: Pick<JournalContext, 'disk' | 'host'> & { readonly presence?: Presence | undefined },
     targets: () => ScrubTarget[],
     intervalMs: number,
     report: (event: ScrubEvent) => void,
