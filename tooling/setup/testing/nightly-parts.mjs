@@ -56,6 +56,7 @@ export const nightlyParts = [
   files('engine', 'tests/integration/test/engine/dockerfile', 'tests/integration/test/engine/move-to-rocksdb'),
   // This test saturates the disk, so that an installation beside it takes many minutes.
   files('engine', 'tests/integration/test/engine/larger-than-memory'),
+  files('check', 'apps/sim/test/cli/'),
   { name: 'wrong-cores', script: 'mutation/judge-cores.mjs', args: [] },
   mutants('mutants-protocols', 'interface multi-paxos quorum raft zab'),
   mutants(
