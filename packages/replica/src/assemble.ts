@@ -7,14 +7,15 @@ import { withClientPacing } from './clients/client-pacing.ts';
 import { NativeClientServer } from './clients/native-client-server.ts';
 import { CallerCommands } from './commands/caller-commands.ts';
 import { DrainingLink } from './commands/draining-link.ts';
-import { ForwardedBatches } from './commands/forwarded-batches.ts';
 import { Forwarding } from './commands/forwarding.ts';
+import { PatchProposals } from './commands/patch-proposals.ts';
 import { Proposals } from './commands/proposals.ts';
 import { Waiters } from './commands/waiters.ts';
 import { TenureManager } from './commands/tenure-manager.ts';
 import { Components } from './components.ts';
 import { ControlPlane } from './control-plane.ts';
 import { CoreDriver } from './core-driver.ts';
+import { applicationOf } from './deploys/application.ts';
 import { assembleDeploys, type Deploys } from './deploys/deploys.ts';
 import { JournalWatch } from './disk-health/journal-watch.ts';
 import { Divergence } from './divergence/divergence.ts';
@@ -22,6 +23,9 @@ import { Eras } from './eras/eras.ts';
 import { comparesStates } from './features/feature-table.ts';
 import { Features } from './features/features.ts';
 import { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
+import { Backlog } from './intake/backlog.ts';
+import { Intake } from './intake/intake.ts';
+import { Staging } from './intake/staging.ts';
 import { JournalWriter } from './journal-writer.ts';
 import { FirstCampaign } from './leadership/first-campaign.ts';
 import { SharedState } from './member.ts';
@@ -81,7 +85,6 @@ export interface MemberParts<M> extends Deploys<M> {
  * its constructor must not call. In the objects here spreads come last, because V8 would otherwise give each member its own hidden classes.
  */
 export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
-  const isSealing = (): boolean => eras?.sealing.isActive === true;
   const base = assembleBase(
     withPacing(withClientPacing(options), () => parts),
     () => parts,
@@ -93,9 +96,9 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const comparison = new StateComparison<M>(base);
   const time = new TimeRecorder<M>(base);
   const catchUp = new CatchUp<M>(base);
-  const membership = new Membership<M>({ roster: member.roster, catchUp, isSealing, ...base });
+  const membership = new Membership<M>({ roster: member.roster, catchUp, ...base });
   const { cutLink } = membership.leadership;
-  const commands = new CallerCommands(proposals, tenures);
+  const commands = new CallerCommands<M>({ member, apply, proposals, tenures });
   const { clientTransport } = member.options;
   const clientServer = clientTransport && new NativeClientServer<M>(clientTransport, { commands, ...base }, cutLink);
   const [repair, draining, journalWatch] = [new DamageRepair(base), new DrainingLink(base), new JournalWatch(base)];
@@ -110,7 +113,6 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const shutdown: Shutdown<M> = new Shutdown({ startup, stopComponents: () => components.end('stopped'), ...services });
   // The groups of a node keep their protocol.
   const eras = member.share === undefined ? new Eras<M>({ driver, startup, ...services }) : undefined;
-  const forwarded = new ForwardedBatches(proposals, () => isSealing() || versions.holdsCommands() || proposals.holdsCommands());
   const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
   const captures = new StateCapture<M>(services);
   const divergence = comparesStates(options)
@@ -123,7 +125,6 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
     startup,
     shutdown,
     eras,
-    forwarded,
     serve,
     campaign,
     commands,
@@ -166,7 +167,7 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
     applied,
     tenureBegun: () => later().tenures.begun(),
     stale(sequence, envelope) {
-      proposals.patches?.skipped(envelope);
+      patches?.skipped(envelope);
       proposals.neverAppended(sequence, 'E_NOT_READY');
     },
     firstCommand: (stamp) => later().deploySnapshots?.firstCommand(stamp),
@@ -188,24 +189,21 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const forwarding = new Forwarding(member, links);
   const clock = new ClusterClock(apply);
   const [disk, engineWatch] = [snapshots.guard, snapshots.checkpoints?.watch];
-  const proposals: Proposals<M> = new Proposals<M>({
-    member,
-    features,
-    apply,
-    links,
-    writer,
-    waiters,
-    clock,
-    forwarding,
-    disk,
-    engineWatch,
-  });
+  const writing = { member, features, apply, links, writer, waiters, clock, forwarding, disk, engineWatch };
+  const made = applicationOf(options.stateMachine)?.patches;
+  const patches = made?.areMade === true ? new PatchProposals<M>(writing, made) : undefined;
+  const staging = new Staging<M>({ patches, ...writing });
+  const backlog = new Backlog<M>({ member, apply, staging, patches });
+  const proposals: Proposals<M> = new Proposals<M>({ patches, staging, backlog, ...writing });
+  const isSealing = (): boolean => later().eras?.sealing.isActive === true;
+  const versionHolds = (): boolean => later().versions.holdsCommands();
+  const intake = new Intake<M>({ patches, staging, backlog, proposals, isSealing, awaitsVersion: versionHolds, ...writing });
   const isJoining = (): boolean => later().membership.joining.isActive;
   const joiningAdvice = (): string => later().membership.joiningAdvice();
   const awaitsVersion = (now: number): boolean => later().versions.holdsReads(now);
   const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice, awaitsVersion });
-  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads, proposals, clock });
-  const commands = { clock, forwarding, proposals, ...deploys };
+  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads, proposals, patches, clock });
+  const commands = { clock, forwarding, proposals, patches, staging, backlog, intake, isSealing, ...deploys };
   return { member, features, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
 }
 

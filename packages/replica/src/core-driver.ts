@@ -10,7 +10,9 @@ import {
 } from '@quorate/interface';
 import type { Apply } from './apply/apply.ts';
 import type { DrainingLink } from './commands/draining-link.ts';
+import type { PatchProposals } from './commands/patch-proposals.ts';
 import type { Proposals } from './commands/proposals.ts';
+import type { Intake } from './intake/intake.ts';
 import type { TenureManager } from './commands/tenure-manager.ts';
 import type { Uses } from './components.ts';
 import type { JournalWriter } from './journal-writer.ts';
@@ -31,10 +33,9 @@ interface DriverParts<M> {
   readonly links: Uses<Links<M>, 'outbox' | 'watch' | 'linkOf' | 'endLater' | 'sendCore' | 'sendCoreLater' | 'flush'>;
   readonly apply: Uses<Apply<M>, 'commit' | 'release'>;
   readonly clock: ClusterClock;
-  readonly proposals: Uses<
-    Proposals<M>,
-    'refusals' | 'inDoubt' | 'isOnlyOneToAnswer' | 'forwarderAwaiting' | 'appended' | 'rejected' | 'resume' | 'lost' | 'patches'
-  >;
+  readonly proposals: Uses<Proposals<M>, 'refusals' | 'inDoubt' | 'resume' | 'lost'>;
+  readonly intake: Uses<Intake<M>, 'isOnlyOneToAnswer' | 'forwarderAwaiting' | 'appended' | 'rejected'>;
+  readonly patches: Uses<PatchProposals<M>, 'longCalls'> | undefined;
   readonly tenures: Uses<TenureManager<M>, 'begin' | 'stop'>;
   readonly reads: Uses<Reads<M>, 'confirm' | 'found' | 'resume'>;
   readonly snapshots: Uses<Snapshots<M>, 'checkpoints' | 'cover' | 'marked' | 'release'>;
@@ -67,7 +68,7 @@ export class CoreDriver<M> {
 
   /** Carries out the core's effects. They are valid only until its next step, so nothing here may call `step`. */
   performEffects(effects: Effects<M>): void {
-    const { member, writer, links, apply, proposals, reads, snapshots } = this.parts;
+    const { member, writer, links, apply, intake, reads, snapshots } = this.parts;
     if (effects.diverged !== undefined) throw new MemberStop(diverged(effects.diverged));
     const { write } = effects;
     if (write !== undefined) {
@@ -79,8 +80,8 @@ export class CoreDriver<M> {
     for (const { link, reason, orderly } of effects.closes)
       if (orderly === true) this.parts.draining.begin(link, reason, member.now());
       else links.endLater(link, reason);
-    for (const { first, count, index } of effects.appended) proposals.appended(first, count, index);
-    for (const { first, count, reason } of effects.rejected) proposals.rejected(first, count, reason);
+    for (const { first, count, index } of effects.appended) intake.appended(first, count, index);
+    for (const { first, count, reason } of effects.rejected) intake.rejected(first, count, reason);
     for (const result of effects.reads) reads.found(result);
     for (const fetch of effects.fetches) this.admitFetch(fetch);
     links.watch.setQuiescent(effects.quiescent === true);
@@ -183,7 +184,7 @@ export class CoreDriver<M> {
     if (wasSettled && !(isSettled && sameEpoch)) {
       tenures.stop();
       proposals.refusals.failLeaderTasks();
-      proposals.patches?.longCalls.deposed();
+      this.parts.patches?.longCalls.deposed();
     }
     if (isSettled && !(wasSettled && sameEpoch)) tenures.begin();
     if (before?.leader !== role.leader || !sameEpoch) proposals.lost((done) => reads.confirm(done));

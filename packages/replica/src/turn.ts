@@ -9,11 +9,12 @@ import type { JournalWatch } from './disk-health/journal-watch.ts';
 import type { Divergence } from './divergence/divergence.ts';
 import { entriesBetween } from './eras/era.ts';
 import type { Eras } from './eras/eras.ts';
+import type { Backlog } from './intake/backlog.ts';
+import type { Intake } from './intake/intake.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import { MemberStop } from './member-stop.ts';
 import type { Member } from './member.ts';
-import type { ForwardedBatches } from './commands/forwarded-batches.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -21,7 +22,6 @@ import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
 import type { ClusterClock } from './time/cluster-clock.ts';
-import type { VersionNegotiator } from './versions/version-negotiator.ts';
 import { TurnTimer } from './turn-timer.ts';
 import type { Claim } from './user-code/time-budget.ts';
 
@@ -37,8 +37,8 @@ interface TurnParts<M> {
   readonly apply: Apply<M>;
   readonly clock: ClusterClock;
   readonly proposals: Proposals<M>;
-  readonly forwarded: ForwardedBatches<M>;
-  readonly versions: VersionNegotiator<M>;
+  readonly intake: Intake<M>;
+  readonly backlog: Backlog<M>;
   readonly divergence: Divergence<M> | undefined;
   readonly eras: Eras<M> | undefined;
   readonly reads: Reads<M>;
@@ -139,7 +139,7 @@ export class Turn<M> {
   };
 
   private turn(): void {
-    const { member, control, driver, proposals, clock, eras, reads, snapshots, links } = this.parts;
+    const { member, control, driver, proposals, intake, clock, eras, reads, snapshots, links } = this.parts;
     member.counters.turns += 1;
     snapshots.guard.update();
     this.takeInbox();
@@ -151,6 +151,7 @@ export class Turn<M> {
 
     proposals.refusals.expire(now);
     proposals.observe(now);
+    intake.observe(now);
     reads.expire(now);
     control.begin(now);
     control.visit(control.transfers, now);
@@ -159,9 +160,9 @@ export class Turn<M> {
     if (now >= driver.nextDeadlineMs()) member.step({ type: 'wake' });
     control.visit(control.beforeCommands, now);
 
-    const isSealing = eras?.sealing.isActive === true;
-    const isHeld = this.takeCommands(now, isSealing);
-    if (!isSealing) reads.flush(now);
+    const isHeld = intake.take(now);
+    if (this.parts.backlog.exists) this.parts.clientServer?.logAdvances(member.options.self);
+    if (eras?.sealing.isActive !== true) reads.flush(now);
     this.drainAll();
     if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
     if (!member.alive) return;
@@ -177,30 +178,13 @@ export class Turn<M> {
 
     this.workInBackground();
     control.visit(control.stopping, now);
-    if (member.alive) this.planNext(now, isHeld && !this.holdsCommands());
+    if (member.alive) this.planNext(now, isHeld && !intake.holdsCommands());
   }
 
   /** On a node a round lasts until all replicas have had their turns, so the budget begins the rounds itself. */
   private beginRound(): void {
     const { member } = this.parts;
     if (member.share === undefined) member.userTime.budget.beginRound();
-  }
-
-  /** Returns true if the leader holds commands back. */
-  private takeCommands(now: number, isSealing: boolean): boolean {
-    const { proposals, forwarded, clientServer, member } = this.parts;
-    const isForwardedFirst = proposals.backlog.last === 'own';
-    if (isForwardedFirst) forwarded.work();
-    // The forwarded commands may have ended a chain of patches, so this question comes after them.
-    const isHeld = this.holdsCommands();
-    if (!isHeld && !isSealing) proposals.flush(now);
-    if (!isForwardedFirst) forwarded.work();
-    if (proposals.backlog.exists) clientServer?.logAdvances(member.options.self);
-    return isHeld;
-  }
-
-  private holdsCommands(): boolean {
-    return this.parts.versions.holdsCommands() || this.parts.proposals.holdsCommands();
   }
 
   /** Runs after all latency-sensitive work. */
@@ -284,7 +268,7 @@ export class Turn<M> {
   }
 
   private applySlice(): void {
-    const { member, apply, proposals } = this.parts;
+    const { member, apply, backlog } = this.parts;
     const claim = this.applyClaim;
     if (!claim.begin()) return;
     const { applied } = apply;
@@ -295,7 +279,7 @@ export class Turn<M> {
     if (!hasApplied) return;
     member.step({ type: 'applied', index: apply.applied });
     // The log has room for more of the backlog.
-    if (proposals.backlog.exists) this.request();
+    if (backlog.exists) this.request();
   }
 
   private internal(error: unknown): Failure {

@@ -1,35 +1,43 @@
 import { checkBytes } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
 import { checkCommandId } from '@quorate/interface/internal';
+import type { AppliedState } from '../apply/applied-state.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { CommandId } from '../apply/envelope.ts';
+import type { Uses } from '../components.ts';
+import type { Member } from '../member.ts';
 import type { ExecuteOptions } from '../replica-facade.ts';
 import type { Done } from '../replica.ts';
 import type { Proposals } from './proposals.ts';
 import type { TenureManager } from './tenure-manager.ts';
 
+interface CallerParts<M> {
+  readonly member: Member<M>;
+  readonly apply: AppliedState;
+  readonly proposals: Uses<Proposals<M>, 'submit' | 'refusals'>;
+  readonly tenures: Readonly<TenureManager<M>>;
+}
+
 /** Submits the commands of `execute`, which may have an id, belong to a leader task, or be aborted. */
 export class CallerCommands<M> {
-  private readonly proposals: Readonly<Proposals<M>>;
-  private readonly tenures: Readonly<TenureManager<M>>;
+  private readonly parts: CallerParts<M>;
 
-  constructor(proposals: Readonly<Proposals<M>>, tenures: Readonly<TenureManager<M>>) {
-    this.proposals = proposals;
-    this.tenures = tenures;
+  constructor(parts: CallerParts<M>) {
+    this.parts = parts;
   }
 
   /** Implements `ReplicaHooks.execute`. */
   submit(command: Uint8Array, deadlineMs: number, options: ExecuteOptions | undefined, done: Done, slackMs?: number): () => void {
-    const { proposals, tenures } = this;
+    const { member, proposals, tenures } = this.parts;
     const text = options?.id;
     checkBytes(command, 'command');
     checkCommandId(text);
     const tenure = options?.signal ? tenures.tenureOf(options.signal) : undefined;
     if (tenure !== undefined && !tenures.isRunning(tenure)) {
-      done(proposals.parts.member.error('E_NOT_LEADER', 'the tenure of this leader task is over.', 'not-applied'), undefined);
+      done(member.error('E_NOT_LEADER', 'the tenure of this leader task is over.', 'not-applied'), undefined);
       return () => {};
     }
-    const id = text === undefined ? undefined : { text, checksum: proposals.parts.member.options.host.crc32(command, 0) };
+    const id = text === undefined ? undefined : { text, checksum: member.options.host.crc32(command, 0) };
     const unkeyed = tenure === undefined ? envelopeKinds.command : envelopeKinds.tenureCommand;
     const answer: Done = id === undefined ? done : (error, result) => this.answerOnce(id, error, result, done);
     const receiver = tenure === undefined ? answer : tenures.watched(tenure, options?.timeoutMs !== undefined, answer);
@@ -52,7 +60,7 @@ export class CallerCommands<M> {
 
   /** A repeated command must not fail where its first attempt has succeeded, for example because the state has become full. */
   private answerOnce(id: CommandId, error: ConsensusError | undefined, result: Uint8Array | undefined, done: Done): void {
-    const { apply } = this.proposals.parts;
+    const { apply } = this.parts;
     // The error E_STATE_MACHINE with an unknown outcome reports an invalid reply of the first attempt.
     const isFinal = error === undefined || (error.code === 'E_STATE_MACHINE' && error.outcome === 'unknown');
     const first = isFinal ? undefined : apply.commandIds.find(id.text, apply.clusterMs);

@@ -7,7 +7,7 @@ import { applicationOf, type Patches } from '../deploys/application.ts';
 import type { Features } from '../features/features.ts';
 import type { Member } from '../member.ts';
 import type { PeerLinks } from '../peers/links.ts';
-import { lateText } from './backlog.ts';
+import { lateText } from '../intake/backlog.ts';
 import { type Call, CallOrder } from './call-order.ts';
 import { LongCalls, longCallText } from './long-calls.ts';
 import { prepareCommand, type PrepareParts } from './prepare-command.ts';

@@ -3,9 +3,9 @@ import type { ConsensusError, ConsensusErrorCode, LinkId, PrepareFailed, RejectR
 import { receivedError, splitCode, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
+import type { Backlog } from '../intake/backlog.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Links } from '../peers/links.ts';
-import type { Backlog } from './backlog.ts';
 import type { InDoubtCommands } from './in-doubt-commands.ts';
 import type { PatchProposals } from './patch-proposals.ts';
 import type { Forwarding } from './forwarding.ts';
@@ -23,16 +23,7 @@ export interface RefusalParts<M> {
   readonly apply: AppliedState;
   readonly forwarding: Uses<
     Forwarding<M>,
-    | 'leaderLink'
-    | 'hasRoom'
-    | 'send'
-    | 'forget'
-    | 'dropReader'
-    | 'trim'
-    | 'refuse'
-    | 'reportPrepareFailures'
-    | 'eachPrepareFailure'
-    | 'commandAt'
+    'leaderLink' | 'hasRoom' | 'send' | 'forget' | 'dropReader' | 'trim' | 'eachPrepareFailure'
   >;
   readonly disk: DiskGuard<M>;
   readonly waiters: Waiters;

@@ -1,6 +1,7 @@
 import type { RoleChange } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
+import type { PatchProposals } from '../commands/patch-proposals.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Submission } from '../commands/submission.ts';
 import type { Uses } from '../components.ts';
@@ -11,7 +12,8 @@ import type { Application } from './application.ts';
 export interface NewFieldParts<M> {
   readonly member: Member<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'tenure' | 'isBeforeFirstCommand'>;
-  readonly proposals: Uses<Proposals<M>, 'submit' | 'patches'>;
+  readonly proposals: Uses<Proposals<M>, 'submit'>;
+  readonly patches: Uses<PatchProposals<M>, 'isOn'> | undefined;
   readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls'>;
 }
 
@@ -44,9 +46,9 @@ export class NewFields<M> {
   }
 
   private get isDue(): boolean {
-    const { member, proposals } = this.parts;
+    const { member, patches } = this.parts;
     const isUntried = member.leading && member.state === 'running' && this.storedIn !== member.role;
-    return isUntried && this.application.shape.needsPatch && proposals.patches?.isOn === true;
+    return isUntried && this.application.shape.needsPatch && patches?.isOn === true;
   }
 
   private get needsSnapshot(): boolean {

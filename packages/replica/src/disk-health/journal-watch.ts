@@ -1,7 +1,7 @@
 import type { Index } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
-import type { Proposals } from '../commands/proposals.ts';
 import type { Uses } from '../components.ts';
+import type { Intake } from '../intake/intake.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Member } from '../member.ts';
 import type { ReplicaShare } from '../sharing/replica-share.ts';
@@ -13,7 +13,7 @@ interface WatchParts<M> {
   readonly tracker: { readonly writing: boolean };
   readonly admission: { readonly unsavedDisks: number };
   readonly apply: Uses<Apply<M>, 'committed' | 'open'>;
-  readonly proposals: Uses<Proposals<M>, 'appendedUpTo'>;
+  readonly intake: Uses<Intake<M>, 'appendedUpTo'>;
 }
 
 /** Measures the journal's disk for `DiskHealth`. Checks are counted instead of time, so that a pause of the process does not look like a stall. */
@@ -58,7 +58,7 @@ export class JournalWatch<M> {
 
   /** Notices that committed entries wait for this disk. A quorum has written them, so it is slower than the others. Called once per turn. */
   checkLag(now: number): void {
-    const { member, apply, proposals } = this.parts;
+    const { member, apply, intake } = this.parts;
     if (member.share !== undefined) this.boundNode(member.share);
     if (apply.open >= apply.committed) {
       this.lagChecks = 0;
@@ -73,7 +73,7 @@ export class JournalWatch<M> {
     }
     if (!Number.isFinite(this.lagCheckAtMs) || now >= this.lagCheckAtMs) {
       this.committed = apply.committed;
-      this.proposed = proposals.appendedUpTo;
+      this.proposed = intake.appendedUpTo;
       this.lagCheckAtMs = now + member.diskHealth.checkMs;
     }
     // A transfer that fails holds up commands, so the next attempt waits for new checks.

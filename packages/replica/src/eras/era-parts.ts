@@ -1,6 +1,7 @@
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Apply } from '../apply/apply.ts';
 import type { Proposals } from '../commands/proposals.ts';
+import type { Staging } from '../intake/staging.ts';
 import type { Uses } from '../components.ts';
 import type { CoreDriver } from '../core-driver.ts';
 import type { Features } from '../features/features.ts';
@@ -16,7 +17,8 @@ import type { Startup } from '../startup.ts';
 /** The components of the member that a change of protocol uses. */
 export interface EraParts<M> {
   readonly apply: AppliedState & Uses<Apply<M>, 'seal' | 'paused' | 'awaitSnapshot' | 'passSeal'>;
-  readonly proposals: Uses<Proposals<M>, 'proposeOwn' | 'endEra'>;
+  readonly proposals: Uses<Proposals<M>, 'endEra'>;
+  readonly staging: Uses<Staging<M>, 'proposeOwn'>;
   readonly writer: Uses<JournalWriter<M>, 'enter' | 'appendOwn'>;
   readonly features: Uses<Features<M>, 'supportOf'>;
   readonly member: Member<M>;

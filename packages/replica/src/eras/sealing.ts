@@ -49,7 +49,7 @@ export class Sealing<M> {
   }
 
   private advance(attempt: Attempt<M>, now: number): boolean {
-    const { member, apply, proposals } = this.parts;
+    const { member, apply, staging } = this.parts;
     const { role, core, roster } = member;
     const { request, target } = attempt;
     if (core === undefined || role?.role !== 'leader' || !sameEpoch(role.epoch, attempt.epoch)) return false;
@@ -68,7 +68,7 @@ export class Sealing<M> {
     const { epoch } = target.baseAt(base, config);
     const firstRound = role.epoch.round + spareRounds;
     const era: Era = { number: request.era + 1, protocol, formatVersion, quorumSizes, base, epoch, config, firstRound };
-    proposals.proposeOwn(envelopeKinds.seal, era.number, () => (this.attempt = undefined), encodeJson(era));
+    staging.proposeOwn(envelopeKinds.seal, era.number, () => (this.attempt = undefined), encodeJson(era));
     return true;
   }
 }

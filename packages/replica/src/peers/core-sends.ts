@@ -2,7 +2,7 @@ import type { Effects, LinkId } from '@quorate/interface';
 import type { Uses } from '../components.ts';
 import type { Links } from './links.ts';
 import type { Member } from '../member.ts';
-import type { Proposals } from '../commands/proposals.ts';
+import type { Intake } from '../intake/intake.ts';
 
 type CoreLinks<M> = Uses<Links<M>, 'sendCore' | 'sendCoreLater'>;
 
@@ -14,18 +14,18 @@ export function sendCoreMessages<M>(
   {
     member,
     links,
-    proposals,
+    intake,
   }: {
     readonly member: Member<M>;
     readonly links: CoreLinks<M>;
-    readonly proposals: Uses<Proposals<M>, 'isOnlyOneToAnswer' | 'forwarderAwaiting'>;
+    readonly intake: Uses<Intake<M>, 'isOnlyOneToAnswer' | 'forwarderAwaiting'>;
   },
   { sends, write, commit }: Effects<M>,
 ): void {
   const { notifyFollowersFirst = false } = member.options;
-  const forwarder = notifyFollowersFirst ? proposals.forwarderAwaiting(commit.index) : undefined;
+  const forwarder = notifyFollowersFirst ? intake.forwarderAwaiting(commit.index) : undefined;
   if (forwarder !== undefined) return sendForwarderLast(links, sends, forwarder);
-  const answersFirst = !notifyFollowersFirst && write === undefined && proposals.isOnlyOneToAnswer(commit.index);
+  const answersFirst = !notifyFollowersFirst && write === undefined && intake.isOnlyOneToAnswer(commit.index);
   for (const send of sends)
     if (answersFirst && send.lane === 'log' && send.entries.length === 0) links.sendCoreLater(send);
     else links.sendCore(send);

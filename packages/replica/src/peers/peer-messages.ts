@@ -1,10 +1,11 @@
 import type { LinkId, LinkProgress, MemberId, RuntimeMessage } from '@quorate/interface';
 import type { StateComparison } from '../apply/state-comparison.ts';
 import type { NativeClientServer } from '../clients/native-client-server.ts';
-import type { ForwardedBatches } from '../commands/forwarded-batches.ts';
 import type { Forwarding } from '../commands/forwarding.ts';
 import { longCallToken } from '../commands/long-calls.ts';
+import type { PatchProposals } from '../commands/patch-proposals.ts';
 import type { Proposals } from '../commands/proposals.ts';
+import type { Intake } from '../intake/intake.ts';
 import type { Uses } from '../components.ts';
 import type { UpgradeTrials } from '../deploys/upgrade-trials.ts';
 import type { Divergence } from '../divergence/divergence.ts';
@@ -26,8 +27,9 @@ interface MessageParts<M> {
   readonly links: Uses<Links<M>, 'sendMembers' | 'peerOf'>;
   readonly clientServer: Uses<NativeClientServer<M>, 'logAdvances'> | undefined;
   readonly forwarding: Uses<Forwarding<M>, 'takeRefused' | 'isNew' | 'linkDown' | 'check'>;
-  readonly forwarded: ForwardedBatches<M>;
-  readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'refusals' | 'lost' | 'patches'>;
+  readonly intake: Uses<Intake<M>, 'receive' | 'linkDown'>;
+  readonly patches: Uses<PatchProposals<M>, 'longCalls'> | undefined;
+  readonly proposals: Uses<Proposals<M>, 'inDoubt' | 'refused' | 'refusals' | 'lost'>;
   readonly reads: Uses<Reads<M>, 'confirm'>;
   readonly serve: SnapshotServe<M>;
   readonly pull: Uses<SnapshotPull<M>, 'chunk' | 'progress' | 'linkUp' | 'linkDown'>;
@@ -54,7 +56,7 @@ export class PeerMessages<M> implements LinkListener {
     versions.linkUp(peer);
     this.parts.trials?.cancel();
     this.parts.time.tell(peer);
-    this.parts.proposals.patches?.longCalls.tell(peer);
+    this.parts.patches?.longCalls.tell(peer);
     eras?.announce(peer);
     membership.announceMembers(peer);
     membership.silences.forget(peer);
@@ -64,12 +66,12 @@ export class PeerMessages<M> implements LinkListener {
   }
 
   down(peer: MemberId, link: LinkId): void {
-    const { member, pull, forwarding, forwarded, proposals, reads } = this.parts;
+    const { member, pull, forwarding, intake, proposals, reads } = this.parts;
     this.parts.time.request();
     this.parts.trials?.cancel();
     pull.linkDown(link);
     forwarding.linkDown(link);
-    forwarded.linkDown(link);
+    intake.linkDown(link);
     proposals.inDoubt.linkDown(link);
     if (peer === member.role?.leader) proposals.lost((done) => reads.confirm(done));
   }
@@ -88,19 +90,19 @@ export class PeerMessages<M> implements LinkListener {
   }
 
   message(link: LinkId, peer: MemberId, message: RuntimeMessage, raw: Uint8Array): boolean {
-    const { forwarding, forwarded, proposals, serve, pull, comparison, membership, eras } = this.parts;
+    const { forwarding, intake, proposals, serve, pull, comparison, membership, eras } = this.parts;
     switch (message.kind) {
       case 'forward': {
         if (!forwarding.check(peer, message, raw)) return false;
         if (!forwarding.isNew(link, message.token)) return true;
-        forwarded.take(link, message, raw);
+        intake.receive(link, message, raw);
         return true;
       }
       case 'forward-refused':
         for (const sequences of forwarding.takeRefused(link, message)) proposals.refused(link, sequences, message.code);
         return true;
       case 'unprepared':
-        if (message.token === longCallToken) return proposals.patches?.longCalls.receive(raw) !== false;
+        if (message.token === longCallToken) return this.parts.patches?.longCalls.receive(raw) !== false;
         return proposals.refusals.unpreparedByLeader(link, message, raw);
       case 'snapshot-read':
         serve.read(link, message);

@@ -1,7 +1,7 @@
 import type { ClockReading, MemberId, RoleChange } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
-import type { Proposals } from '../commands/proposals.ts';
+import type { Staging } from '../intake/staging.ts';
 import type { Uses } from '../components.ts';
 import type { PeerFeatures } from '../features/features.ts';
 import type { Member } from '../member.ts';
@@ -17,7 +17,7 @@ interface RecorderParts<M> {
   readonly clock: ClusterClock;
   readonly features: PeerFeatures;
   readonly links: PeerLinks;
-  readonly proposals: Uses<Proposals<M>, 'proposeOwn'>;
+  readonly staging: Uses<Staging<M>, 'proposeOwn'>;
   readonly snapshots: { readonly guard: { readonly isLimiting: boolean } };
 }
 
@@ -74,7 +74,7 @@ export class TimeRecorder<M> {
   }
 
   private record(): boolean {
-    const { member, apply, clock, proposals, snapshots } = this.parts;
+    const { member, apply, clock, staging, snapshots } = this.parts;
     this.role = member.role;
     this.controlDeadlineMs = Number.POSITIVE_INFINITY;
     if (!member.leading || member.role?.settled !== true || member.core === undefined) return false;
@@ -84,7 +84,7 @@ export class TimeRecorder<M> {
     // These entries must neither pile up behind one that does not commit, nor use up the reserve of a full disk.
     if (!this.isOverdue || last > apply.applied || snapshots.guard.isLimiting) return false;
     // A rejection needs no retry, because the next entry carries this period too.
-    proposals.proposeOwn(envelopeKinds.sessionCommand, 0, () => {});
+    staging.proposeOwn(envelopeKinds.sessionCommand, 0, () => {});
     if (quiescent === undefined) this.controlDeadlineMs = now + maxQuietMs;
     return true;
   }

@@ -12,7 +12,7 @@ import { upgradeAdvice } from '../apply/machine-problems.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
-import type { Proposals } from '../commands/proposals.ts';
+import type { Staging } from '../intake/staging.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 
@@ -22,7 +22,7 @@ export interface VersionParts<M> {
   readonly admission: Uses<PeerAdmission<M>, 'config' | 'machineOf' | 'hasMet'>;
   readonly links: PeerLinks;
   readonly apply: Uses<Apply<M>, 'isBeforeFirstCommand'>;
-  readonly proposals: Uses<Proposals<M>, 'proposeOwn'>;
+  readonly staging: Uses<Staging<M>, 'proposeOwn'>;
   readonly trials: Uses<UpgradeTrials<M>, 'approves' | 'cancel' | 'holdsCommands' | 'hasFailed'> | undefined;
   readonly newFields: Uses<NewFields<M>, 'holdsVersion'> | undefined;
 }
@@ -79,7 +79,7 @@ export class VersionNegotiator<M> {
 
   /** Proposes a version if one is due. Called once per turn, before commands are proposed. */
   proceed(now: number): void {
-    const { member, proposals, trials } = this.parts;
+    const { member, staging, trials } = this.parts;
     if (now >= this.controlDeadlineMs) {
       this.controlDeadlineMs = Number.POSITIVE_INFINITY;
       this.proposed = undefined;
@@ -91,7 +91,7 @@ export class VersionNegotiator<M> {
     if (this.proposed?.role === member.role && this.proposed.version > member.versionInForce) return;
     if (trials?.approves(version, now) === false) return;
     this.proposed = { version, role: member.role };
-    proposals.proposeOwn(
+    staging.proposeOwn(
       envelopeKinds.useVersion,
       version,
       () => (this.controlDeadlineMs = member.now() + member.options.limits.retryMs),

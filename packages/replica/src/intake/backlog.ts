@@ -1,17 +1,12 @@
 import type { ConsensusError, Index } from '@quorate/interface';
-import type { ApplyCost } from '../apply/apply-cost.ts';
 import { entriesBetween } from '../eras/era.ts';
-import type { Member } from '../member.ts';
 import type { Claim } from '../user-code/time-budget.ts';
-import type { OpenRuns } from './open-runs.ts';
+import type { IntakeParts } from './intake.ts';
 
 /** Where the commands that wait on a leader come from. */
 export type Source = 'own' | 'forwarded';
 
-interface BacklogParts<M> {
-  readonly member: Member<M>;
-  readonly apply: { readonly applied: Index; readonly cost: ApplyCost };
-}
+type BacklogParts<M> = Pick<IntakeParts<M>, 'member' | 'apply' | 'staging' | 'patches'>;
 
 /** Each slice of `prepare` ends with a write and a sync, so it is this many times as long as the others, and comes less often. */
 const slicesPerBatch = 5;
@@ -33,7 +28,6 @@ export class Backlog<M> {
   /** The time at which the latest command ended. */
   nowMs = 0;
   private readonly parts: BacklogParts<M>;
-  private readonly runs: Readonly<OpenRuns>;
   private readonly claim: Claim;
   private readonly isBehind: Record<Source, boolean> = { own: false, forwarded: false };
   private untilMs = 0;
@@ -43,9 +37,8 @@ export class Backlog<M> {
   private latencyMs = 0;
   private marginMs = 0;
 
-  constructor(parts: BacklogParts<M>, runs: Readonly<OpenRuns>) {
+  constructor(parts: BacklogParts<M>) {
     this.parts = parts;
-    this.runs = runs;
     this.claim = parts.member.userTime.budget.claim('prepare', parts.member.schedule);
   }
 
@@ -81,12 +74,12 @@ export class Backlog<M> {
     this.nowMs = nowMs;
   }
 
-  /** Notes that a command has run, and returns its duration. */
-  ran(): number {
+  /** Notes that a command has run. */
+  ran(): void {
     const startMs = this.nowMs;
     this.room -= 1;
     this.nowMs = this.parts.member.now();
-    return this.nowMs - startMs;
+    this.parts.patches?.ran(this.nowMs - startMs);
   }
 
   get isUsedUp(): boolean {
@@ -134,7 +127,7 @@ export class Backlog<M> {
   private roomInLog(): number {
     const { member, apply } = this.parts;
     if (apply.cost.msPerEntry < slowApplyMs) return Number.POSITIVE_INFINITY;
-    const open = this.runs.list.reduce((sum, { count, reported }) => sum + count - reported, 0);
+    const open = this.parts.staging.runs.list.reduce((sum, { count, reported }) => sum + count - reported, 0);
     const unapplied = entriesBetween(apply.applied, Math.max(member.core?.status().last ?? 0, apply.applied));
     return Math.ceil(member.options.limits.waitMs / 2 / apply.cost.msPerEntry) - unapplied - open;
   }

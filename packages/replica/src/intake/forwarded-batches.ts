@@ -1,15 +1,17 @@
 import { at } from '@quorate/interface';
-import type { ConsensusErrorCode, Forward, LinkId } from '@quorate/interface';
-import type { Uses } from '../components.ts';
+import type { ConsensusError, ConsensusErrorCode, Forward, LinkId } from '@quorate/interface';
+import { textOf } from '@quorate/interface/internal';
+import { timeoutAt } from '../commands/forwarded-timeouts.ts';
+import type { FailedPrepare } from '../commands/forwarding.ts';
+import { keepsCode } from '../commands/prepare-command.ts';
+import { waiterFlags } from '../commands/waiters.ts';
 import type { Member } from '../member.ts';
-import { lateText } from './backlog.ts';
-import { timeoutAt } from './forwarded-timeouts.ts';
-import type { FailedPrepare } from './forwarding.ts';
+import { type Backlog, lateText } from './backlog.ts';
+import type { IntakeParts } from './intake.ts';
 import { preload, preloads } from './preloading.ts';
-import type { Proposals } from './proposals.ts';
 
 /** A batch that a follower has forwarded. */
-export interface ForwardedFrame {
+interface ForwardedFrame {
   readonly link: LinkId;
   readonly message: Forward;
   readonly raw: Uint8Array;
@@ -24,31 +26,31 @@ export interface ForwardedFrame {
   loadedBytes: number;
 }
 
-type Used<M> = Uses<Proposals<M>, 'parts' | 'patches' | 'backlog' | 'proposeForwarded'>;
-
 /** Proposes or refuses forwarded batches in order. A batch that takes longer than a time slice is proposed in parts. */
 export class ForwardedBatches<M> {
+  /** The link of the batch that was proposed last. */
+  lastLink: LinkId = 0;
   private readonly member: Member<M>;
-  private readonly proposals: Used<M>;
+  private readonly parts: IntakeParts<M>;
   private readonly holdsCommands: () => boolean;
   private queue: ForwardedFrame[] = [];
   private queuedBytes = 0;
   /** True while the rest of a batch waits for something that may end without a turn. */
   private isHeld = false;
 
-  constructor(proposals: Used<M>, holdsCommands: () => boolean) {
-    this.member = proposals.parts.member;
-    this.proposals = proposals;
+  constructor(parts: IntakeParts<M>, holdsCommands: () => boolean) {
+    this.member = parts.member;
+    this.parts = parts;
     this.holdsCommands = holdsCommands;
   }
 
   take(link: LinkId, message: Forward, raw: Uint8Array): void {
-    const { member, proposals } = this;
-    const isDirect = this.queue.length === 0 && !proposals.backlog.isNeeded && !preloads(proposals.parts);
+    const { member, parts } = this;
+    const isDirect = this.queue.length === 0 && !parts.backlog.isNeeded && !preloads(parts);
     const [arrivedMs, { role }] = [isDirect ? 0 : member.now(), member];
     const frame = { link, message, raw, arrivedMs, role, count: 0, start: 0, loadedCount: 0, loadedBytes: 0 };
     if (isDirect) {
-      if (this.admits(frame)) proposals.proposeForwarded(frame, false);
+      if (this.admits(frame)) this.propose(frame, undefined);
     } else if (this.queuedBytes > member.options.limits.core.uncommittedBytes) this.refuse(frame, 'E_OVERLOADED');
     else {
       this.queue.push(frame);
@@ -64,7 +66,7 @@ export class ForwardedBatches<M> {
 
   /** Called once per turn. */
   work(): void {
-    const { backlog } = this.proposals;
+    const { backlog } = this.parts;
     this.isHeld = false;
     if (backlog.exists) this.dropLate();
     if (this.queue.length === 0) return backlog.drained('forwarded');
@@ -76,7 +78,7 @@ export class ForwardedBatches<M> {
     for (const frame of this.queue) {
       if (mayRun && (backlog.isUsedUp || !this.load(frame, loadUntilMs))) break;
       if (this.admits(frame)) {
-        this.proposals.proposeForwarded(frame, true);
+        this.propose(frame, backlog);
         if (frame.count < frame.message.lengths.length) break;
       } else if (this.isHeld) break;
       this.queuedBytes -= frame.raw.length;
@@ -90,9 +92,36 @@ export class ForwardedBatches<M> {
     return this.isHeld ? now + this.member.options.limits.retryMs : Number.POSITIVE_INFINITY;
   }
 
+  /** Proposes the rest of a batch, which is stamped in place. With a `backlog`, it stops when the slice is used up. */
+  private propose(frame: ForwardedFrame, backlog: Backlog<M> | undefined): void {
+    const { member, staging, patches, forwarding } = this.parts;
+    const { link, message, raw, count: from } = frame;
+    const { token, lengths } = message;
+    const stamp = staging.stampAt(member.now());
+    const unprepared: FailedPrepare[] = [];
+    let late: ConsensusError | undefined;
+    for (; frame.count < lengths.length; frame.count += 1) {
+      if (backlog?.isUsedUp === true) break;
+      const length = lengths[frame.count] as number;
+      const isLate = backlog?.isLate(frame.arrivedMs + timeoutAt(message, frame.count)) === true;
+      const isDropped = isLate && patches?.logsLate(raw[frame.start + 1]) !== true;
+      const flags = isLate ? waiterFlags.late : 0;
+      const error = isDropped ? (late ??= backlog.lateError()) : staging.addStamped(raw, frame.start, length, stamp, flags);
+      if (!isDropped) backlog?.ran();
+      if (error !== undefined)
+        unprepared.push({ position: frame.count, why: keepsCode(error.code) ? error.message : textOf(error), error });
+      frame.start += length;
+    }
+    this.lastLink = link;
+    const forwarded = { link, message, from, to: frame.count };
+    if (unprepared.length < frame.count - from) staging.proposeRun({ own: undefined, forwarded });
+    // An older member is not told, so its callers time out instead.
+    if (unprepared.length > 0 && message.hearsUnprepared === true) forwarding.reportPrepareFailures(link, token, unprepared);
+  }
+
   /** Drops the oldest commands without waiting for a time slice, so that their callers learn the outcome before they give up. */
   private dropLate(): void {
-    const { backlog, patches, parts } = this.proposals;
+    const { backlog, patches, forwarding } = this.parts;
     const nowMs = this.member.now();
     for (let frame = this.queue[0]; frame !== undefined; frame = this.queue[0]) {
       const { link, message, raw, arrivedMs } = frame;
@@ -105,7 +134,7 @@ export class ForwardedBatches<M> {
           break;
         dropped.push({ position: frame.count, why: `E_TIMEOUT: ${lateText}` });
       }
-      if (dropped.length > 0) parts.forwarding.reportPrepareFailures(link, message.token, dropped);
+      if (dropped.length > 0) forwarding.reportPrepareFailures(link, message.token, dropped);
       if (frame.count < message.lengths.length) return;
       this.queue.shift();
       this.queuedBytes -= raw.length;
@@ -125,12 +154,12 @@ export class ForwardedBatches<M> {
   }
 
   private refuse({ link, message, raw, count }: ForwardedFrame, code: ConsensusErrorCode): void {
-    if (code === 'E_NOT_READY') this.proposals.patches?.refused(message, raw);
-    this.proposals.parts.forwarding.refuse({ link, message, from: count, to: message.lengths.length }, code);
+    if (code === 'E_NOT_READY') this.parts.patches?.refused(message, raw);
+    this.parts.forwarding.refuse({ link, message, from: count, to: message.lengths.length }, code);
   }
 
   private refusal(bytes: number): 'E_NOT_LEADER' | 'E_NOT_READY' | 'E_TRANSFERRING' | 'E_OVERLOADED' | undefined {
-    const { member, apply, writer } = this.proposals.parts;
+    const { member, apply, writer } = this.parts;
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
     if (!member.leading || this.holdsCommands()) return 'E_NOT_READY';
     if (!member.servesFollowers) return 'E_TRANSFERRING';
@@ -141,7 +170,7 @@ export class ForwardedBatches<M> {
 
   /** Returns false if the state machine has more to read for the batch. */
   private load(frame: ForwardedFrame, untilMs: number): boolean {
-    const { parts, backlog } = this.proposals;
+    const { parts } = this;
     const { lengths } = frame.message;
     if (!preloads(parts) || frame.role !== this.member.role) return true;
     for (let isFirst = true; frame.loadedCount < lengths.length; isFirst = false) {
@@ -151,7 +180,7 @@ export class ForwardedBatches<M> {
       frame.loadedCount += 1;
       frame.loadedBytes = end;
     }
-    backlog.loaded();
+    parts.backlog.loaded();
     return true;
   }
 }

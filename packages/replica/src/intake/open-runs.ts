@@ -1,6 +1,6 @@
 import { invariant } from '@quorate/interface';
-import type { BatchPart } from './forwarding.ts';
-import type { BatchSequences } from './run-builder.ts';
+import type { BatchPart } from '../commands/forwarding.ts';
+import type { BatchSequences } from '../commands/run-builder.ts';
 
 /** A batch of commands that the core has received, and not yet reported as appended or rejected. */
 export interface OpenRun {

@@ -1,0 +1,113 @@
+import { ConsensusError, invariant, payloadBytes } from '@quorate/interface';
+import type { Stamp } from '@quorate/interface';
+import { envelopeBytes, envelopeKinds, EnvelopeStamper, ownEntry, patchEnvelopeVersion } from '../apply/envelope.ts';
+import type { EnvelopeKind } from '../apply/envelope.ts';
+import { CommandSlab } from '../commands/command-slab.ts';
+import { prepareCommand } from '../commands/prepare-command.ts';
+import { RunBuilder } from '../commands/run-builder.ts';
+import { waiterFlags } from '../commands/waiters.ts';
+import { featureOfEntry } from '../features/feature-table.ts';
+import type { IntakeParts } from './intake.ts';
+import { type OpenRun, OpenRuns } from './open-runs.ts';
+import { isChecked } from './preloading.ts';
+
+type StagingParts<M> = Pick<IntakeParts<M>, 'member' | 'apply' | 'disk' | 'features' | 'clock' | 'forwarding' | 'patches'>;
+type Times = Pick<Stamp, 'clusterMs' | 'wallMs'>;
+
+/** The initial size of the slab on a node, where most replicas are idle. */
+const smallSlabBytes = 1024;
+
+/** The buffers in which a member collects commands, and in which a leader turns them into the entries that it proposes. */
+export class Staging<M> {
+  slab: CommandSlab;
+  builder: RunBuilder;
+  readonly runs: OpenRuns = new OpenRuns();
+  private readonly parts: StagingParts<M>;
+  private stamper = new EnvelopeStamper();
+  private nextId = 1;
+
+  constructor(parts: StagingParts<M>) {
+    this.parts = parts;
+    this.slab = new CommandSlab(parts.member.share && smallSlabBytes);
+    this.builder = new RunBuilder(parts.member.options.host.crc32);
+  }
+
+  /** Frees the buffers that have grown with the load. Called between batches. */
+  trim(): void {
+    this.slab = new CommandSlab(smallSlabBytes);
+    this.builder = new RunBuilder(this.parts.member.options.host.crc32);
+    this.stamper = new EnvelopeStamper();
+  }
+
+  stampAt(now: number): Times {
+    return { clusterMs: this.parts.clock.stamp(now), wallMs: this.parts.member.options.host.wallMs() };
+  }
+
+  /**
+   * Stamps one command in place, lets the state machine prepare it, and adds it to the batch. Returns an error if `prepare`
+   * fails, the command would enlarge a full state, or a member could not read it.
+   */
+  addStamped(chunk: Uint8Array, start: number, length: number, stamp: Times, flags = 0): ConsensusError | undefined {
+    const { member, features, disk, patches } = this.parts;
+    const isLimited = member.memory.isFull || disk.isLimiting;
+    const { memory } = member;
+    const prepares = member.options.stateMachine.prepare !== undefined;
+    this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
+    const kind = chunk[start + 1] as EnvelopeKind;
+    const feature = featureOfEntry[kind];
+    const obstacle = feature && features.entryObstacle(feature);
+    if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
+    if (!(prepares || isLimited) || !isChecked(kind, flags)) {
+      memory.proposed(length - envelopeBytes(kind));
+      this.builder.add(chunk, start, length);
+      return undefined;
+    }
+    const envelope = chunk.subarray(start, start + length);
+    const headBytes = this.parts.forwarding.commandAt(envelope);
+    const command = chunk.subarray(start + headBytes, start + length);
+    const patch = patches?.isOn === true ? patches.prepare(envelope, stamp, (flags & waiterFlags.late) !== 0) : undefined;
+    const prepared = patch ?? prepareCommand(this.parts, command, stamp);
+    if (prepared instanceof ConsensusError) return prepared;
+    memory.proposed(prepared.length);
+    if (prepared === command) {
+      this.builder.add(chunk, start, length);
+      return undefined;
+    }
+    this.slab.reserve(headBytes + prepared.length);
+    this.slab.chunk.set(chunk.subarray(start, start + headBytes), this.slab.start);
+    if (patch !== undefined) this.slab.chunk[this.slab.start] = patchEnvelopeVersion;
+    this.slab.chunk.set(prepared, this.slab.start + headBytes);
+    this.builder.add(this.slab.chunk, this.slab.start, headBytes + prepared.length);
+    return undefined;
+  }
+
+  /** Proposes an entry of the replica itself at once, ahead of the queued commands and regardless of load. Its `sessionCommand` carries only the time. */
+  proposeOwn(kind: EnvelopeKind, number: number, onRejected: () => void, command: Uint8Array = new Uint8Array(0)): void {
+    const { member, features, patches } = this.parts;
+    const feature = featureOfEntry[kind];
+    invariant(!feature || !features.entryObstacle(feature), 'the replica proposes only entries that every member can read');
+    if (kind === envelopeKinds.useVersion) patches?.endChain();
+    // Use a sequence number that no caller's command will ever reach, so that no caller gets this entry's reply.
+    const sequence = Number.MAX_SAFE_INTEGER - this.nextId;
+    const origin = { origin: member.options.self, incarnation: member.identity?.incarnation ?? 0, sequence };
+    const bytes = ownEntry({ kind, ...origin, number }, command);
+    const { clusterMs, wallMs } = this.stampAt(member.now());
+    this.stamper.stamp(bytes, clusterMs, wallMs);
+    member.memory.proposed(command.length);
+    this.builder.add(bytes, 0, bytes.length);
+    this.proposeRun({ own: undefined, forwarded: undefined, onRejected });
+  }
+
+  /** Passes the batch to the core. */
+  proposeRun({ own, forwarded, onRejected }: Pick<OpenRun, 'own' | 'forwarded' | 'onRejected'>): void {
+    const { member } = this.parts;
+    const payloads = this.builder.finish();
+    const { count, body, ends, checksums } = payloads;
+    const firstId = this.nextId;
+    this.nextId += count;
+    this.runs.list.push({ firstId, count, bytes: payloadBytes(payloads), reported: 0, own, forwarded, onRejected });
+    member.counters.proposed += count;
+    member.meter.calls += count;
+    member.step({ type: 'propose', run: { firstId, count, body, ends, checksums } });
+  }
+}
