@@ -10,6 +10,11 @@ export interface Answer {
   readonly text: string | undefined;
   /** True if the member cannot tell whether the operation took effect. */
   readonly unknown: boolean;
+  /**
+   * True if the member has given up an operation outside a session because of its deadline. It does so before the caller's time is over
+   * only in a backlog, where another attempt would wait in vain.
+   */
+  readonly isLate: boolean;
   readonly result: Uint8Array;
   readonly leader: MemberId | undefined;
   /** How a read was served, if the member reported it. */
@@ -37,6 +42,7 @@ export function answersOf(message: ClientResults, rest: Uint8Array): readonly An
       code: parsed?.code ?? code,
       text: parsed?.text,
       unknown,
+      isLate: code === 'E_TIMEOUT' && !unknown && message.session === 0,
       result,
       leader,
       report,
@@ -89,4 +95,14 @@ const retryable: ReadonlySet<ConsensusErrorCode> = new Set<ConsensusErrorCode>([
 /** True if a retry may succeed after this error. */
 export function isRetryable(code: ConsensusErrorCode): boolean {
   return retryable.has(code);
+}
+
+/** Returns the text of an error for which the member has sent none. */
+export function refusalText(code: string): string {
+  if (code === 'E_SESSION_EXPIRED')
+    return 'the cluster dropped the session, because it was idle too long or there were too many sessions. Further commands use a new session.';
+  if (code === 'E_TIMEOUT')
+    return 'the call waited too long behind others on the member, and was dropped. Send fewer or cheaper ones.';
+  if (code === 'E_TOO_LARGE') return 'the command or its response is larger than the cluster allows.';
+  return 'the cluster refused the request.';
 }

@@ -1,7 +1,8 @@
 import { invariant } from '@quorate/interface';
-import { isRetryable } from './answer.ts';
+import { isRetryable, refusalText } from './answer.ts';
 import type { Answer } from './answer.ts';
 import { Deque } from './deque.ts';
+import { FullWindow, staleReason } from './full-window.ts';
 import { isUnsent, outcomeNow } from './operation.ts';
 import type { Operation, Reason } from './operation.ts';
 import type { CallbackQueue } from './callback-queue.ts';
@@ -49,6 +50,7 @@ export class CommandWindow {
   readonly #callbacks: CallbackQueue;
   readonly #queue = new Deque<Operation>();
   readonly #window = new Deque<Operation>();
+  readonly #full = new FullWindow();
   #base = 1;
   #windowBytes = 0;
   #pendingBytes = 0;
@@ -63,6 +65,11 @@ export class CommandWindow {
    * which it had acknowledged.
    */
   #gaps = 0;
+  /**
+   * The number of commands that the member is believed to accept. It falls at a refusal for overload, and grows with each reply.
+   * Otherwise every reply would make the client send all refused commands again.
+   */
+  #accepted = Infinity;
 
   constructor(rules: WindowRules, limits: WindowLimits, callbacks: CallbackQueue) {
     this.#sessions = rules.sessions;
@@ -112,9 +119,10 @@ export class CommandWindow {
    * Moves as many queued commands into the window as the limits allow, and returns all commands that need sending, in order. They
    * count as sent from now on.
    */
-  take(): readonly CommandRun[] {
+  take(nowMs: number): readonly CommandRun[] {
     if (this.#expired) return [];
-    this.#fill();
+    this.#fill(nowMs);
+    this.#full.observe(this.#queue.length > 0, nowMs);
     const runs: CommandRun[] = [];
     let operations: Operation[] = [];
     let first = 0;
@@ -155,10 +163,12 @@ export class CommandWindow {
     if (answer.code === undefined) {
       operation.state = 'applied';
       this.#gaps = 0;
+      this.#accepted += 1;
       this.#callbacks.succeed(operation, answer.result);
     } else {
       this.#sentBelow = Math.min(this.#sentBelow, answer.number);
       if (answer.code === 'E_OUT_OF_SEQUENCE' && position === 0 && ++this.#gaps > maxGapReports) this.#expire();
+      if (answer.code === 'E_OVERLOADED') this.#accepted = Math.max(Math.min(this.#accepted, position), 1);
       this.#refused(operation, answer);
     }
     this.#settle();
@@ -167,6 +177,8 @@ export class CommandWindow {
 
   /** Handles the loss of the link. Each unanswered command that was sent on it may have taken effect. */
   linkLost(reason: Reason): void {
+    this.#full.observe(false, 0);
+    this.#accepted = Infinity;
     this.#sentBelow = this.#base;
     for (let position = 0; position < this.#window.length; position++) {
       const operation = this.#window.get(position);
@@ -211,12 +223,17 @@ export class CommandWindow {
     return false;
   }
 
-  #fill(): void {
-    while (this.#queue.length > 0 && this.#window.length < this.#limits.count) {
+  #fill(nowMs: number): void {
+    while (this.#queue.length > 0 && this.#window.length < Math.min(this.#limits.count, this.#accepted)) {
       const operation = this.#queue.get(0);
       const fits = this.#windowBytes + operation.body.length <= this.#limits.bytes;
       if (!fits && this.#window.length > 0) return;
       this.#queue.popFront();
+      if (this.#full.isStale(operation, nowMs)) {
+        this.#pendingBytes -= operation.body.length;
+        this.#callbacks.fail(operation, staleReason, 'not-applied');
+        continue;
+      }
       this.#window.pushBack(operation);
       this.#windowBytes += operation.body.length;
     }
@@ -230,7 +247,7 @@ export class CommandWindow {
     // An earlier attempt may have been applied before the session expired. No member can tell any more, so a retry could apply
     // the command twice.
     const lost = this.#expired && operation.maybeApplied;
-    const again = isRetryable(code) || code === 'E_SESSION_EXPIRED';
+    const again = (isRetryable(code) && !answer.isLate) || code === 'E_SESSION_EXPIRED';
     const retry = again && !lost && (this.#sessions || !operation.maybeApplied);
     if (!retry) this.#end(operation, { code, text: answer.text ?? refusalText(code), leader: answer.leader });
   }
@@ -254,6 +271,7 @@ export class CommandWindow {
 
   #settle(): void {
     this.#shrink();
+    if (this.pending === 0) this.#accepted = Infinity;
     if (!this.#stuck()) return;
     // A number was refused permanently, and a later one may have been used. The gap can never be filled, so the session is
     // abandoned.
@@ -300,11 +318,4 @@ export class CommandWindow {
     }
     return refused;
   }
-}
-
-function refusalText(code: string): string {
-  if (code === 'E_SESSION_EXPIRED')
-    return 'the cluster dropped the session, because it was idle too long or there were too many sessions. Further commands use a new session.';
-  if (code === 'E_TOO_LARGE') return 'the command or its response is larger than the cluster allows.';
-  return 'the cluster refused the request.';
 }

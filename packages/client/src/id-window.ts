@@ -1,8 +1,9 @@
 import type { ClientCommands } from '@quorate/interface';
-import { isRetryable } from './answer.ts';
+import { isRetryable, refusalText } from './answer.ts';
 import type { Answer } from './answer.ts';
 import type { CallbackQueue } from './callback-queue.ts';
 import type { WindowLimits } from './command-window.ts';
+import { FullWindow, staleReason } from './full-window.ts';
 import { outcomeNow } from './operation.ts';
 import type { Operation, Reason } from './operation.ts';
 import { commandsMessage } from './requests.ts';
@@ -19,6 +20,7 @@ export class IdWindow {
   /** The commands whose callers wait, in the order of their calls. */
   readonly #open = new Set<Operation>();
   readonly #sent = new Map<number, Operation>();
+  readonly #full = new FullWindow();
   #next = firstIdNumber;
 
   constructor(deliversOnce: boolean, limits: WindowLimits, callbacks: CallbackQueue) {
@@ -45,31 +47,40 @@ export class IdWindow {
     let bytes = 0;
     for (const operation of this.#open) {
       bytes += operation.body.length;
-      if (this.#sent.size >= this.#limits.count || (bytes > this.#limits.bytes && this.#sent.size > 0)) return;
+      if (this.#sent.size >= this.#limits.count || (bytes > this.#limits.bytes && this.#sent.size > 0))
+        return this.#full.observe(true, time.nowMs);
       if (operation.outstanding) continue;
+      if (this.#full.isStale(operation, time.nowMs)) {
+        bytes -= operation.body.length;
+        this.#callbacks.fail(operation, staleReason, 'not-applied');
+        this.#drop(operation);
+        continue;
+      }
       operation.outstanding = true;
       this.#sent.set(this.#next, operation);
       const message = commandsMessage({ first: this.#next++, operations: [operation] }, { id: 0, lowestUnanswered: 0 }, time);
       send({ ...message, id: operation.id as string }, operation);
     }
+    return this.#full.observe(false, time.nowMs);
   }
 
   /** Handles one reply. Returns true if the command was sent only once. */
-  answered({ number, code, unknown, text = 'the cluster refused the request.', leader, result }: Answer): boolean {
+  answered({ number, code, unknown, isLate, text, leader, result }: Answer): boolean {
     const operation = this.#sent.get(number);
     if (operation === undefined) return false;
     const sentOnce = !operation.maybeApplied;
     this.#sent.delete(number);
     operation.outstanding = false;
     operation.maybeApplied ||= unknown || !this.#deliversOnce;
-    if (code !== undefined && isRetryable(code)) return sentOnce;
+    if (code !== undefined && isRetryable(code) && !isLate) return sentOnce;
     if (code === undefined) this.#callbacks.succeed(operation, result);
-    else this.#callbacks.fail(operation, { code, text, leader }, outcomeNow(operation));
+    else this.#callbacks.fail(operation, { code, text: text ?? refusalText(code), leader }, outcomeNow(operation));
     this.#drop(operation);
     return sentOnce;
   }
 
   linkLost(): void {
+    this.#full.observe(false, 0);
     for (const operation of this.#sent.values()) [operation.outstanding, operation.maybeApplied] = [false, true];
     this.#sent.clear();
   }

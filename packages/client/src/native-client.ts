@@ -84,7 +84,7 @@ export class NativeClient {
     read: ReadChoice | undefined,
     caller: { readonly deadlineMs: number; readonly done: Done; readonly id?: string | undefined },
   ): Operation {
-    const operation = createOperation(body, read, caller);
+    const operation = createOperation(body, read, caller, this.#now());
     const refusal = this.#refusal(operation);
     if (refusal !== undefined) {
       this.#callbacks.fail(operation, refusal, 'not-applied');
@@ -176,10 +176,11 @@ export class NativeClient {
       this.#flushCommands({ nowMs: now, minMs: this.#commandProgress.timeoutMs });
     if (this.#maySend(this.#queryProgress, now)) {
       const time = { nowMs: now, minMs: this.#queryProgress.timeoutMs };
-      for (const run of this.#queries.take()) this.#connection.send(queriesMessage(run, time), bodiesOf(run.operations));
+      for (const run of this.#queries.take(now)) this.#connection.send(queriesMessage(run, time), bodiesOf(run.operations));
     }
     this.#connection.flush();
     if (this.#ids.pending > 0 && !this.#connection.takesIds) this.#giveUpWhere(({ id }) => id !== undefined, takesNoIds);
+    this.#callbacks.deliver();
   }
 
   #logIn(now: number): void {
@@ -204,7 +205,7 @@ export class NativeClient {
   #flushCommands(time: { readonly nowMs: number; readonly minMs: number }): void {
     if (this.#options.sessions) this.#openSession(time.nowMs);
     if (this.#options.sessions && this.#session === 0 && this.#commands.pending > 0) return;
-    for (const run of this.#commands.take()) {
+    for (const run of this.#commands.take(time.nowMs)) {
       const session = { id: this.#session, lowestUnanswered: this.#commands.lowestUnanswered };
       this.#connection.send(commandsMessage(run, session, time), bodiesOf(run.operations));
     }
@@ -297,7 +298,7 @@ export class NativeClient {
       const sentOnce = window.answered(answer);
       const { code } = answer;
       const retryable = code !== undefined && isRetryable(code);
-      refused ||= retryable;
+      refused ||= retryable && !answer.isLate;
       stopped ||= code !== undefined && failoverCodes.has(code);
       // Only a final reply counts as progress, because a member in a minority partition also responds quickly, with retryable
       // errors.

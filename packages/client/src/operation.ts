@@ -8,7 +8,8 @@ export interface Operation {
   readonly body: Uint8Array;
   /** The id that the caller has given a command. */
   readonly id: string | undefined;
-  /** The monotonic time at which the call times out. */
+  /** The monotonic times at which the call began, and at which it times out. */
+  readonly startMs: number;
   readonly deadlineMs: number;
   /** The consistency of a read, or undefined for a command. */
   readonly consistency: ReadLevel | undefined;
@@ -32,10 +33,12 @@ export function createOperation(
   body: Uint8Array,
   read: (ReadChoice & { readonly barrier?: boolean }) | undefined,
   caller: { readonly deadlineMs: number; readonly done: Done; readonly id?: string | undefined },
+  startMs: number,
 ): Operation {
   return {
     body,
     id: caller.id,
+    startMs,
     deadlineMs: caller.deadlineMs,
     consistency: read && (read.consistency ?? 'linearizable'),
     after: read?.after ?? 0,

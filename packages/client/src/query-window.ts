@@ -1,8 +1,9 @@
 import type { Consistency, Index } from '@quorate/interface';
-import { isRetryable } from './answer.ts';
+import { isRetryable, refusalText } from './answer.ts';
 import type { Answer } from './answer.ts';
 import type { WindowLimits } from './command-window.ts';
 import { Deque } from './deque.ts';
+import { FullWindow, staleReason } from './full-window.ts';
 import type { Operation, Reason } from './operation.ts';
 import type { CallbackQueue } from './callback-queue.ts';
 import { SessionFloor } from './session-floor.ts';
@@ -23,6 +24,7 @@ export class QueryWindow {
   readonly #callbacks: CallbackQueue;
   readonly #queue = new Deque<Operation>();
   readonly #sent = new Map<number, Operation>();
+  readonly #full = new FullWindow();
   readonly #floor = new SessionFloor();
   /** Set by the first read that needs a report. Until then the client asks for none, which keeps its frames smaller. */
   #wantsReports = false;
@@ -63,12 +65,18 @@ export class QueryWindow {
   }
 
   /** Numbers as many queued reads as the limits allow, and returns them in order. They count as sent from now on. */
-  take(): readonly QueryRun[] {
+  take(nowMs: number): readonly QueryRun[] {
     const runs: QueryRun[] = [];
     let operations: Operation[] = [];
     while (this.#queue.length > 0 && this.#sent.size < this.#limits.count && this.barrier?.outstanding !== true) {
       const operation = this.#queue.get(0);
       if (this.#sentBytes + operation.body.length > this.#limits.bytes && this.#sent.size > 0) break;
+      if (this.#full.isStale(operation, nowMs)) {
+        this.#queue.popFront();
+        this.#pendingBytes -= operation.body.length;
+        this.#callbacks.fail(operation, staleReason, 'not-applied');
+        continue;
+      }
       const { consistency } = operation;
       if (consistency === undefined) break;
       if (operations.length === 0 || operations[0]?.consistency !== consistency || operations[0].after !== operation.after) {
@@ -81,6 +89,7 @@ export class QueryWindow {
       this.#sent.set(this.#next++, operation);
       this.#sentBytes += operation.body.length;
     }
+    this.#full.observe(this.#queue.length > 0, nowMs);
     return runs;
   }
 
@@ -107,7 +116,7 @@ export class QueryWindow {
     this.#sent.delete(answer.number);
     this.#sentBytes -= operation.body.length;
     operation.outstanding = false;
-    if (answer.code !== undefined && isRetryable(answer.code) && operation.done !== undefined) {
+    if (answer.code !== undefined && isRetryable(answer.code) && !answer.isLate && operation.done !== undefined) {
       this.#queue.pushFront(operation);
       return !operation.maybeApplied;
     }
@@ -117,7 +126,7 @@ export class QueryWindow {
     else
       this.#callbacks.fail(
         operation,
-        { code: answer.code, text: answer.text ?? 'the cluster refused the request.', leader: answer.leader },
+        { code: answer.code, text: answer.text ?? refusalText(answer.code), leader: answer.leader },
         'not-applied',
       );
     return !operation.maybeApplied;
@@ -125,6 +134,7 @@ export class QueryWindow {
 
   /** Handles the loss of the link by queueing the unanswered reads again, in their original order. */
   linkLost(): void {
+    this.#full.observe(false, 0);
     for (const operation of [...this.#sent.values()].toReversed()) {
       operation.outstanding = false;
       operation.maybeApplied = true;

@@ -5,6 +5,8 @@ import type { QueryRun } from './query-window.ts';
 
 // The largest deadline that fits into the 32 bits on the wire.
 const maxDeadlineMs = 0x7fffffff;
+// The calls of one frame usually have the same timeout, and began within this time.
+const negligibleSlackMs = 10;
 
 /** Builds the message for a batch of commands. Its deadline is at least `minMs` away, even if the callers have given up. */
 export function commandsMessage(
@@ -20,10 +22,11 @@ export function commandsMessage(
     deadlineMs: timeLeft(run.operations, time),
     lengths: run.operations.map(({ body }) => body.length),
   };
-  // A command whose caller has given up is sent only to fill its place in the session, so it must not be dropped again.
-  if (run.operations.some(({ done }) => done === undefined)) return message;
-  const slackMs = message.deadlineMs - timeLeft(run.operations, { nowMs: time.nowMs, minMs: 0 });
-  return slackMs > 0 ? { ...message, slackMs } : message;
+  const slacksMs = slacksOf(run.operations, time.nowMs + message.deadlineMs, time.nowMs);
+  if (slacksMs === undefined) return message;
+  // Members of Preview 7 know only one slack, and must not drop a command that is sent only to fill its place in the session.
+  const slackMs = run.operations.some(({ done }) => done === undefined) ? 0 : slacksMs.reduce((a, b) => Math.min(a, b));
+  return { ...message, slacksMs, ...(slackMs > 0 && { slackMs }) };
 }
 
 /** Builds the message for a batch of reads. */
@@ -36,7 +39,16 @@ export function queriesMessage(run: QueryRun, time: { readonly nowMs: number; re
     deadlineMs: timeLeft(run.operations, time),
     lengths: run.operations.map(({ body }) => body.length),
   };
-  return wantsReports ? { ...message, wantsReports, ...(after !== undefined && { after: { index: after } }) } : message;
+  const slacksMs = slacksOf(run.operations, time.nowMs + message.deadlineMs, time.nowMs);
+  const timed = slacksMs === undefined ? message : { ...message, slacksMs };
+  return wantsReports ? { ...timed, wantsReports, ...(after !== undefined && { after: { index: after } }) } : timed;
+}
+
+/** Returns how long before a frame's deadline each caller gives up, or undefined if all of them wait about that long. */
+function slacksOf(operations: readonly Operation[], untilMs: number, nowMs: number): readonly number[] | undefined {
+  const slackOf = ({ done, deadlineMs }: Operation): number =>
+    Math.max(0, Math.floor(untilMs - (done === undefined ? nowMs : Math.max(deadlineMs, nowMs))));
+  return operations.some((operation) => slackOf(operation) > negligibleSlackMs) ? operations.map(slackOf) : undefined;
 }
 
 /** Returns the raw bytes that follow the message. */

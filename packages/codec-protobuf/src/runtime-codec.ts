@@ -43,13 +43,15 @@ function headOf(message: RuntimeMessage): RuntimeHead {
       return { ...message, code: numberOf(message.code) };
     case 'snapshot-read':
       return { ...message, aheadBytes: message.aheadBytes };
-    case 'client-commands':
-      // The writer leaves out a number that is undefined, so the message needs no copy.
-      return message as ClientCommandsHead;
+    case 'client-commands': {
+      const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs, slacksMs = [] } = message;
+      // The writer leaves out a field that is undefined.
+      return { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs, slacksMs } as ClientCommandsHead;
+    }
     case 'client-queries': {
-      const { kind, first, deadlineMs, lengths } = message;
-      const consistency = message.consistency === 'linearizable' ? 1 : 2;
-      return isPlain(message) ? { kind, consistency, first, deadlineMs, lengths } : { ...message, consistency };
+      const { kind, first, deadlineMs, lengths, slacksMs = [] } = message;
+      const head = { kind, consistency: message.consistency === 'linearizable' ? 1 : 2, first, deadlineMs, lengths, slacksMs };
+      return isPlain(message) ? head : { ...message, ...head };
     }
     case 'client-results': {
       const { kind, session, numbers, codes, lengths, leader } = message;
@@ -95,16 +97,20 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
       return aheadBytes === undefined ? read : { ...read, aheadBytes };
     }
     case 'client-commands': {
-      const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs } = head;
+      const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs, slacksMs } = head;
       const message = { kind, session, first, lowestUnanswered, deadlineMs, lengths };
-      if (id === undefined && slackMs === undefined) return message;
-      return { ...message, ...(id !== undefined && { id }), ...(slackMs !== undefined && { slackMs }) };
+      if (id === undefined && slackMs === undefined && slacksMs.length === 0) return message;
+      const slacks = { ...(slackMs !== undefined && { slackMs }), ...(slacksMs.length > 0 && { slacksMs }) };
+      return { ...message, ...(id !== undefined && { id }), ...slacks };
     }
     case 'client-queries': {
       if (!isOneOrTwo(head.consistency)) return undefined;
-      const { kind, first, deadlineMs, lengths } = head;
+      const { kind, first, deadlineMs, lengths, after, wantsReports, slacksMs } = head;
       const consistency = head.consistency === 1 ? 'linearizable' : 'local';
-      return isPlain(head) ? { kind, consistency, first, deadlineMs, lengths } : { ...head, consistency };
+      const message = { kind, consistency, first, deadlineMs, lengths } as const;
+      if (isPlain(head) && slacksMs.length === 0) return message;
+      const reports = { ...(after !== undefined && { after }), ...(wantsReports !== undefined && { wantsReports }) };
+      return { ...message, ...reports, ...(slacksMs.length > 0 && { slacksMs }) };
     }
     case 'client-results': {
       const { kind, session, numbers, codes, lengths, leader } = head;

@@ -30,7 +30,7 @@ test.each<[string, RuntimeHead]>([
   ['fewer codes than results', { ...results, numbers: [1, 2], codes: [0], lengths: [3, 0] }],
   ['fewer lengths than results', { ...results, numbers: [1, 2], codes: [0, 0], lengths: [3] }],
   ['results of neither commands nor reads', { ...results, numbers: [], codes: [], lengths: [], of: 3 }],
-  ['reads of no consistency', { kind: 'client-queries', consistency: 0, first: 1, deadlineMs: 1, lengths: [] }],
+  ['reads of no consistency', { kind: 'client-queries', slacksMs: [], consistency: 0, first: 1, deadlineMs: 1, lengths: [] }],
 ])('refuses %s: it is never taken for a success', (_name, head) => {
   expect(runtimeCodec.decode(encodeWith(writeRuntimeHead, head))).toBeUndefined();
 });

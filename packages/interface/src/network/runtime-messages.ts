@@ -170,6 +170,8 @@ export interface Forward {
    * `E_TIMEOUT` in a {@link PrepareFailed}.
    */
   readonly timeoutsMs?: readonly number[];
+  /** True if the commands may overtake others that wait on the leader. */
+  readonly overtakes?: boolean;
 }
 
 /**
@@ -273,6 +275,11 @@ export interface ClientCommands {
   readonly deadlineMs: number;
   /** The callers give up this long before the deadline, so a command that has not run by then may be dropped. Default: 0. */
   readonly slackMs?: number;
+  /**
+   * The same for each command, in place of `slackMs`. It also covers commands whose callers have given up, which a member that knows
+   * only `slackMs` would drop again and again, although the session needs their numbers.
+   */
+  readonly slacksMs?: readonly number[];
   readonly lengths: readonly number[];
 }
 
@@ -282,6 +289,8 @@ export interface ClientQueries {
   readonly consistency: Consistency;
   readonly first: number;
   readonly deadlineMs: number;
+  /** How long before the deadline the caller of each read gives up. Default: 0. */
+  readonly slacksMs?: readonly number[];
   readonly lengths: readonly number[];
   /**
    * Makes these reads session reads that wait for this index. `consistency` is then `linearizable`, so that an older member that
