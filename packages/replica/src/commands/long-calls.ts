@@ -1,5 +1,5 @@
 import { decodeText, encodeText } from '@quorate/interface';
-import type { MemberId } from '@quorate/interface';
+import type { MemberId, PrepareFailed } from '@quorate/interface';
 import { envelopeKinds, type EnvelopeReader } from '../apply/envelope.ts';
 import type { Member } from '../member.ts';
 import type { PeerLinks } from '../peers/links.ts';
@@ -15,18 +15,22 @@ const blameTimeouts = 2;
 const rememberMs = 600_000;
 const maxRemembered = 64;
 
+/** The number of leaders that a call must have cost their role. A single one may have been paused while it happened to run the call. */
+const lossesToRefuse = 2;
+
 export const longCallText: string =
-  'this mutation has blocked a leader until that leader was replaced, so it is not run again. Nothing was changed. Split the mutation, or raise the election timeout.';
+  'this mutation has blocked a leader until that leader was replaced, and has done so twice, so it is not run again. Nothing was changed. Split the mutation, or raise the election timeout.';
 
 /**
- * Keeps a mutation that has cost a leader its role from being sent again to each successor. The deposed leader names the call to its peers
- * once it runs again, so a successor that is elected before then may still run the call.
+ * Keeps a mutation that deposes leaders from being sent again to each successor. A deposed leader names the call to its peers once it
+ * runs again, so a successor that is elected before then may still run the call.
  */
 export class LongCalls<M> {
   private readonly member: Member<M>;
   private readonly links: Pick<PeerLinks, 'peers' | 'linkOf' | 'sendRuntime'>;
   private suspect: { readonly key: string; readonly untilMs: number } | undefined;
-  private readonly known = new Map<string, { readonly untilMs: number; readonly isOwn: boolean }>();
+  /** How often each member has lost its role just after a call. */
+  private readonly known = new Map<string, { readonly untilMs: number; readonly losses: Map<MemberId, number> }>();
 
   constructor(member: Member<M>, links: LongCalls<M>['links']) {
     this.member = member;
@@ -45,36 +49,44 @@ export class LongCalls<M> {
     const { suspect } = this;
     this.suspect = undefined;
     if (suspect === undefined || this.member.now() > suspect.untilMs) return;
-    this.remember(suspect.key, true);
+    const { self } = this.member.options;
+    this.remember(suspect.key, self, (this.lossesOf(suspect.key)?.get(self) ?? 0) + 1);
     for (const peer of this.links.peers()) this.tell(peer);
   }
 
   /** Also called for each new link, because a long call may have outlasted the old ones. */
   tell(peer: MemberId): void {
     const link = this.links.linkOf(peer);
-    for (const [key, { untilMs, isOwn }] of this.known) {
-      if (link === undefined || !isOwn || this.member.now() > untilMs) continue;
+    for (const key of this.known.keys()) {
+      const losses = this.lossesOf(key)?.get(this.member.options.self);
+      if (link === undefined || losses === undefined) continue;
       const raw = encodeText(key);
-      this.links.sendRuntime(link, 'log', { kind: 'unprepared', token: longCallToken, places: [0], lengths: [raw.length] }, [
+      this.links.sendRuntime(link, 'log', { kind: 'unprepared', token: longCallToken, places: [losses], lengths: [raw.length] }, [
         raw,
       ]);
     }
   }
 
-  /** Takes a peer's report. Returns false if it is malformed. */
-  receive(raw: Uint8Array): boolean {
+  /** Takes a peer's report, which has the number of its losses in place of a position, or 0 from Preview 7. Returns false if it is malformed. */
+  receive(peer: MemberId, { places }: PrepareFailed, raw: Uint8Array): boolean {
     const key = decodeText(raw);
-    if (key !== undefined) this.remember(key, false);
+    if (key !== undefined) this.remember(key, peer, Math.max(places[0] ?? 0, 1));
     return key !== undefined;
   }
 
   has(call: EnvelopeReader): boolean {
-    return this.known.size > 0 && this.member.now() <= (this.known.get(keyOf(call))?.untilMs ?? Number.NEGATIVE_INFINITY);
+    const losses = this.known.size > 0 ? this.lossesOf(keyOf(call)) : undefined;
+    return losses !== undefined && [...losses.values()].reduce((sum, count) => sum + count, 0) >= lossesToRefuse;
   }
 
-  private remember(key: string, isOwn: boolean): void {
+  private lossesOf(key: string): Map<MemberId, number> | undefined {
+    const call = this.known.get(key);
+    return call !== undefined && this.member.now() <= call.untilMs ? call.losses : undefined;
+  }
+
+  private remember(key: string, member: MemberId, count: number): void {
     const { known } = this;
-    known.set(key, { untilMs: this.member.now() + rememberMs, isOwn: isOwn || known.get(key)?.isOwn === true });
+    known.set(key, { untilMs: this.member.now() + rememberMs, losses: new Map(this.lossesOf(key)).set(member, count) });
     if (known.size > maxRemembered) known.delete(known.keys().next().value as string);
   }
 }

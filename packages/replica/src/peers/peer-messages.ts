@@ -102,7 +102,7 @@ export class PeerMessages<M> implements LinkListener {
         for (const sequences of forwarding.takeRefused(link, message)) proposals.refused(link, sequences, message.code);
         return true;
       case 'unprepared':
-        if (message.token === longCallToken) return this.parts.patches?.longCalls.receive(raw) !== false;
+        if (message.token === longCallToken) return this.parts.patches?.longCalls.receive(peer, message, raw) !== false;
         return proposals.refusals.unpreparedByLeader(link, message, raw);
       case 'snapshot-read':
         serve.read(link, message);

@@ -84,7 +84,7 @@ function slowText({ state, kind, type, calls, overruns }: CallTotals, ms: number
   const name = type === '' ? `a ${kind}` : `the ${kind} ${JSON.stringify(type)}`;
   const share = `${overruns} of ${calls} calls have overrun the time slice of ${sliceMs} ms`;
   const advice =
-    overruns * 100 < calls
+    overruns === 1 || overruns * 100 < calls
       ? 'Either some calls do much more than others, or the whole process was paused.'
       : 'Look records up by key instead of scanning them, or split the work.';
   return `${name} of ${state} has blocked the event loop for ${Math.round(ms)} ms; ${share}. ${advice}`;

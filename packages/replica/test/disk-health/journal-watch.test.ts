@@ -28,7 +28,7 @@ test('a write that waits for the thread pool is named once a minute, and only it
   const member = { options: optionsWith(stats), protocols: { core: {} }, alive: true, request() {}, now: () => 0 };
   Object.assign(member, { leading: true, log: (_level: string, text: string) => logged.push(text) });
   const diskHealth = new DiskHealth(member, {});
-  const behind = { apply: { open: 1, committed: 2 }, proposals: { appendedUpTo: 2 } };
+  const behind = { apply: { open: 1, committed: 2 }, intake: { appendedUpTo: 2 } };
   const watch = new JournalWatch({
     member: Object.assign(member, { diskHealth }),
     ...idle,

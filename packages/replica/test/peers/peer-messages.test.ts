@@ -16,7 +16,7 @@ test.each([
     time: { request() {} },
     pull: part,
     forwarding: part,
-    forwarded: part,
+    intake: part,
     proposals: { inDoubt: part, lost },
   };
   new PeerMessages(parts).down(peer, 7);

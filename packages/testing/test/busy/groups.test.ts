@@ -30,14 +30,14 @@ describe.each(cores)('with %s', (name, core) => {
     cluster.expectSameLeaders();
   });
 
-  test('a mutation that has cost a leader its role is not carried on', async () => {
+  test('a mutation that costs each leader its role is not carried on', async () => {
     await using cluster = await start(1, { core: core(), callMs: { bulk: 4000 } });
     const calls = Object.values(cluster.nodes).map((node) =>
       node.group('g0', kind).execute({ type: 'bulk' }, { id: 'bulk', ...patient }),
     );
     // A leader of Multi-Paxos recovers the patch of its predecessor.
     expect(await outcomes(calls)).toEqual({ [name === 'multiPaxos' ? 'ok' : 'E_STATE_MACHINE not-applied']: 3 });
-    expect(cluster.seen.bulkRuns).toBeLessThanOrEqual(2);
+    expect(cluster.seen.bulkRuns).toBeLessThanOrEqual(3);
   });
 });
 
