@@ -87,7 +87,7 @@ export function memberOf(
     ...calls,
     execute,
     read: (request, options) => replica.read(request, warnOfUnknown('read', options, readOptionNames)),
-    submit: (command, deadline, done, urgent) => replica.submit(command, deadline, done, urgent),
+    submit: (...call) => replica.submit(...call),
     takesMore: () => replica.takesMore(),
     query: (...query) => replica.query(...query),
     subscribe: (listener) => replica.subscribe(listener),

@@ -70,10 +70,11 @@ export class MemberRuntime<M> implements Replica {
     this.parts.startup.begin(done);
   }
 
-  submit(command: Uint8Array, deadlineMs: number, done: Done, urgent = false): void {
+  submit(command: Uint8Array, deadlineMs: number, done: Done, urgent = false, place?: 'first'): void {
     checkBytes(command, 'command');
     checkMilliseconds(deadlineMs, 'deadlineMs');
     checkCallback(done, 'done');
+    if (place !== undefined && place !== 'first') throw argumentError(`place must be 'first', got ${describeValue(place)}.`);
     this.parts.proposals.submit({
       kind: envelopeKinds.command,
       command,
@@ -82,6 +83,7 @@ export class MemberRuntime<M> implements Replica {
       receiver: done,
       token: 0,
       urgent,
+      overtakes: place === 'first',
     });
   }
 
@@ -97,8 +99,10 @@ export class MemberRuntime<M> implements Replica {
     checkMilliseconds(deadlineMs, 'deadlineMs');
     checkCallback(done, 'done');
     if (onStream !== undefined) checkCallback(onStream, 'onStream');
+    const { signal } = choice as ReadOptions;
+    const urgent = signal ? this.parts.tenures.tenureOf(signal) !== undefined : false;
     this.parts.reads.query(
-      { request, deadlineMs, receiver: done, token: 0, onStream, after, onServed },
+      { request, deadlineMs, urgent, receiver: done, token: 0, onStream, after, onServed },
       consistency ?? 'linearizable',
     );
   }

@@ -53,9 +53,10 @@ export interface Replica extends ReplicaFacade {
    * `E_STATE_MACHINE`. If the error's `outcome` is `unknown`, the command may have taken effect or still may.
    *
    * `urgent` (default: false) exempts the command from load shedding, but not from the memory limits. Use it for commands that
-   * free or renew a resource, such as releasing a lock or renewing a lease.
+   * free or renew a resource, such as releasing a lock or renewing a lease. It keeps its place among this member's commands, unless
+   * `place` is `'first'`: it then overtakes commands that wait in a backlog. Use that for renewals, which are right in any order.
    */
-  submit(command: Uint8Array, deadlineMs: number, done: Done, urgent?: boolean): void;
+  submit(command: Uint8Array, deadlineMs: number, done: Done, urgent?: boolean, place?: 'first'): void;
   /**
    * Returns false if this member would shed a command that is not urgent, and counts that as a rejection. A server can call it
    * before parsing a request and reject the request at once, which is much cheaper than a rejected `submit`.

@@ -161,7 +161,7 @@ export class Turn<M> {
     control.visit(control.beforeCommands, now);
 
     const isHeld = intake.take(now);
-    if (this.parts.backlog.exists) this.parts.clientServer?.logAdvances(member.options.self);
+    if (this.parts.backlog.exists || reads.hasBacklog) this.parts.clientServer?.logAdvances(member.options.self);
     if (eras?.sealing.isActive !== true) reads.flush(now);
     this.drainAll();
     if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();

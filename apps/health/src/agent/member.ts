@@ -21,6 +21,8 @@ export interface Member {
 
 const defaultTimeoutMs = 7000;
 const noBytes = new Uint8Array(0);
+/** These keep a session or a check from expiring, so they must not wait behind a backlog. */
+const renewals: ReadonlySet<Op> = new Set<Op>(['renewSession', 'setCheckStatus']);
 
 /** Replicates a command. `done` gets an error or the reply. An `urgent` command is exempt from load shedding. */
 export function submit<O extends Op>(
@@ -35,6 +37,7 @@ export function submit<O extends Op>(
     deadlineMs,
     (error, reply) => done(error, decodeJson(reply ?? noBytes) as Reply<O>),
     urgent,
+    renewals.has(command.op) ? 'first' : undefined,
   );
 }
 

@@ -47,6 +47,7 @@ export function renewDisconnected(server: ProtocolServer): void {
       server.deadlineMs,
       () => {},
       true,
+      'first',
     );
 }
 
@@ -68,5 +69,6 @@ function renew(server: ProtocolServer, connections: readonly Connection[], now: 
     server.deadlineMs,
     confirm,
     true,
+    'first',
   );
 }

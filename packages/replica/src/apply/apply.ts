@@ -360,7 +360,8 @@ export class Apply<M> {
         if (sequence !== 0) this.waiters.answer(sequence, member.error('E_NOT_LEADER', tenureIsOver, 'not-applied'), undefined);
         return;
       default:
-        if (this.interpreter.reader.session !== timePosition.session) member.counters.duplicates += 1;
+        if (this.interpreter.reader.isFiller) this.cost.filled();
+        else if (this.interpreter.reader.session !== timePosition.session) member.counters.duplicates += 1;
         if (sequence === 0) return;
         return this.answerRepeat(verdict, sequence);
     }

@@ -41,6 +41,11 @@ export type EnvelopeKind = (typeof envelopeKinds)[keyof typeof envelopeKinds];
 export const envelopeVersion = 1;
 /** The version of an envelope in which the leader has replaced the command with its patch. The fields are the same. */
 export const patchEnvelopeVersion = 2;
+/**
+ * The version of a filler: a `sessionCommand` in which the leader has replaced a dropped command with the reply to it. The session stores
+ * that reply under the command's number, and the state machine sees nothing.
+ */
+export const fillerEnvelopeVersion = 3;
 
 const plainBytes = 40;
 const sessionBytes = 64;
@@ -74,6 +79,11 @@ export function envelopeBytes(kind: EnvelopeKind): number {
 /** True for the kinds that only a leader creates. They must never be forwarded. */
 export function isLeaderOnly(kind: number | undefined): boolean {
   return kind !== undefined && kind >= envelopeKinds.beginTenure && kind !== envelopeKinds.idCommand;
+}
+
+/** True if the command that begins at `start` must reach the log even if it is dropped, because its session cannot skip a number. */
+export function needsNumber(chunk: Uint8Array, start: number): boolean {
+  return chunk[start + 1] === envelopeKinds.sessionCommand;
 }
 
 function hasNumber(kind: number): boolean {
@@ -177,6 +187,7 @@ export type EnvelopeCheck = 'ok' | 'version' | 'malformed';
 export class EnvelopeReader {
   kind: EnvelopeKind = envelopeKinds.command;
   isPatch = false;
+  isFiller = false;
   incarnation = 0;
   origin = 0;
   sequence = 0;
@@ -214,7 +225,8 @@ export class EnvelopeReader {
     if (version === 0 || kind === 0 || plainBytes + principalBytes > length || this.incarnation === 0) return 'malformed';
     if (!isNumber(this.origin) || !isNumber(this.sequence) || !isTime(this.clusterMs) || !isTime(this.wallMs)) return 'malformed';
     // An unknown kind comes from a newer release, so it must stop the member just like an unknown version.
-    if (version > patchEnvelopeVersion || kind > envelopeKinds.seal) return 'version';
+    this.isFiller = version === fillerEnvelopeVersion && kind === envelopeKinds.sessionCommand;
+    if ((version > patchEnvelopeVersion && !this.isFiller) || kind > envelopeKinds.seal) return 'version';
     this.kind = kind as EnvelopeKind;
     this.isPatch = version === patchEnvelopeVersion;
     this.commandAt = envelopeBytes(this.kind) + principalBytes;

@@ -157,7 +157,10 @@ export class Interpreter {
     const check = this.sessions.check(session, sessionSequence, this.clusterMs);
     if (check !== 'fresh') return check;
     this.sessions.trim(session, lowestUnanswered);
-    return 'run';
+    if (!this.reader.isFiller) return 'run';
+    // From here on a filler is like the repetition of a command that has failed. The copy lets go of the entry's buffer.
+    this.sessions.store(session, sessionSequence, this.reader.command().slice());
+    return 'duplicate';
   }
 
   /** A version that is not higher than the active one is ignored, because two leaders may both have proposed one. */

@@ -5,6 +5,7 @@ import type { ClientLink } from './client-answers.ts';
 interface Requests {
   readonly first: number;
   readonly deadlineMs: number;
+  readonly slacksMs?: readonly number[];
   readonly lengths: readonly number[];
 }
 
@@ -40,7 +41,7 @@ export class GuardedRequests<Message extends Requests> {
       const count = this.serve({ ...rest, deadlineMs }, restBytes, deadlineMs < 0 ? undefined : untilMs);
       if (count < rest.lengths.length) {
         restBytes = restBytes.subarray(rest.lengths.slice(0, count).reduce((sum, length) => sum + length, 0));
-        rest = { ...rest, first: rest.first + count, lengths: rest.lengths.slice(count) };
+        rest = { ...rest, first: rest.first + count, lengths: rest.lengths.slice(count), slacksMs: rest.slacksMs?.slice(count) };
         return true;
       }
       this.waitingBytes -= bytes;

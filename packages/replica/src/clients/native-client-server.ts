@@ -148,7 +148,7 @@ export class NativeClientServer<M> {
   }
 
   /**
-   * Called while a slow link to a peer carries the log. Waiting clients get a reply without results, so that they do not send everything
+   * Called while a slow link to a peer carries the log, or calls wait in a backlog. Waiting clients get a reply without results, so that they do not send everything
    * again to another member. A follower may be the only slow member, so it keeps its clients only for a limited time.
    */
   logAdvances(peer: MemberId | undefined): void {
@@ -217,7 +217,7 @@ export class NativeClientServer<M> {
   }
 
   private commands({ state, guard, commands }: Client, message: ClientCommands, raw: Uint8Array, untilMs?: number): number {
-    const { session, id, slackMs } = message;
+    const { session, id } = message;
     const shed = untilMs === undefined ? overloaded : undefined;
     let answers = commands.get(session);
     if (answers === undefined) {
@@ -249,6 +249,7 @@ export class NativeClientServer<M> {
       }
       if (token === answers.missing) answers.missing = Number.POSITIVE_INFINITY;
       answers.expect(token, length);
+      const slackMs = message.slacksMs?.[token - message.first] ?? message.slackMs;
       if (id !== undefined) {
         const done: Done = (error, result) => answers.answer(token, error, result, true);
         const stored = storedId(id, guard?.owner ?? '');
@@ -284,7 +285,8 @@ export class NativeClientServer<M> {
         if (isBytes(request)) {
           queries.expect(token, length);
           const onServed = queries.reporter(token);
-          this.reads.query({ request, deadlineMs, receiver: queries, token, consumer: state, after, onServed }, level);
+          const slackMs = message.slacksMs?.[token - message.first];
+          this.reads.query({ request, deadlineMs, slackMs, receiver: queries, token, consumer: state, after, onServed }, level);
         } else this.refuse(queries, token, request);
       }
       start += length;

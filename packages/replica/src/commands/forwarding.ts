@@ -88,14 +88,21 @@ export class Forwarding<M> {
   send(
     link: LinkId,
     sequences: BatchSequences,
-    batch: { lengths: readonly number[]; timeoutsMs: readonly number[]; body: readonly Uint8Array[] },
+    batch: { lengths: readonly number[]; timeoutsMs: readonly number[]; overtakes: boolean; body: readonly Uint8Array[] },
   ): void {
     const token = this.nextToken++;
     this.dispatched.push({ token, link, sequences });
+    const message: Forward = {
+      kind: 'forward',
+      token,
+      lengths: batch.lengths,
+      hearsUnprepared: true,
+      timeoutsMs: batch.timeoutsMs,
+    };
     this.links.sendRuntime(
       link,
       'log',
-      { kind: 'forward', token, lengths: batch.lengths, hearsUnprepared: true, timeoutsMs: batch.timeoutsMs },
+      batch.overtakes ? { ...message, overtakes: true } : message,
       batch.body,
       this.member.protocols.eraNumber,
     );
@@ -227,7 +234,7 @@ export class Forwarding<M> {
       const { reader } = this;
       if (reader.read(raw.subarray(start, start + length)) !== 'ok' || reader.origin !== peer) return false;
       // A deposed leader's own commands must not enter the log through the current leader.
-      if (isLeaderOnly(reader.kind) || reader.number !== 0 || reader.isPatch) return false;
+      if (isLeaderOnly(reader.kind) || reader.number !== 0 || reader.isPatch || reader.isFiller) return false;
       start += length;
     }
     return start === raw.length && start > 0;

@@ -7,7 +7,7 @@ import { applicationOf, type Patches } from '../deploys/application.ts';
 import type { Features } from '../features/features.ts';
 import type { Member } from '../member.ts';
 import type { PeerLinks } from '../peers/links.ts';
-import { lateText } from '../intake/backlog.ts';
+import { tooLate } from '../intake/backlog.ts';
 import { type Call, CallOrder } from './call-order.ts';
 import { LongCalls, longCallText } from './long-calls.ts';
 import { prepareCommand, type PrepareParts } from './prepare-command.ts';
@@ -22,7 +22,6 @@ export type PatchParts<M> = PrepareParts<M> & {
 /** Stands for a command that was not run. The interpreter answers it as a repetition, or else has it sent again. */
 const notRun = new Uint8Array(0);
 const tooLong = { code: 'E_STATE_MACHINE', text: longCallText } as const;
-const tooLate = { code: 'E_TIMEOUT', text: lateText } as const;
 
 /**
  * Lets the leader run mutations, each on the state that the patches before it will leave. Such a chain of patches begins on a settled leader
@@ -88,11 +87,6 @@ export class PatchProposals<M> {
   /** Called for a forwarded batch that its sender will send again. */
   refused({ lengths }: Forward, raw: Uint8Array): void {
     if (this.reader.read(raw, raw.length - (lengths.at(-1) ?? 0), raw.length) === 'ok') this.order.putOff(this.reader);
-  }
-
-  /** True if a late command of this kind fails through the log. A gap in a session would make its client send the command again. */
-  logsLate(kind: number | undefined): boolean {
-    return kind === envelopeKinds.sessionCommand && this.patches.isOpen;
   }
 
   /** Returns the patch that the leader must propose for the command in a stamped envelope. */

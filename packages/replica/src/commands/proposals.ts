@@ -20,7 +20,7 @@ import { waiterFlags, type Waiters, waiterStates } from './waiters.ts';
 interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt'> {
   readonly features: Uses<Features<M>, 'obstacle'>;
   readonly staging: Uses<Staging<M>, 'slab' | 'builder' | 'runs' | 'trim'>;
-  readonly patches: Uses<PatchProposals<M>, 'order' | 'logsLate'> | undefined;
+  readonly patches: Uses<PatchProposals<M>, 'order'> | undefined;
 }
 
 const memoryRetryMs = 2;
@@ -60,9 +60,11 @@ export class Proposals<M> {
 
   /** Queues a command. Returns its sequence number, or 0 if it was refused. */
   submit(submission: Submission): number {
-    const { member } = this.parts;
+    const { member, backlog } = this.parts;
     const urgent = submission.urgent === true || (isLeaderOnly(submission.kind) && submission.isFenced !== true);
-    const refusal = this.refusals.refuseNew(submission.command.length, urgent);
+    const flags = flagsOf(submission);
+    const isReserved = (flags & waiterFlags.overtakes) !== 0 && this.waiters.hasReserve;
+    const refusal = this.refusals.refuseNew(submission.command.length, urgent, isReserved);
     if (refusal !== undefined) {
       member.deliver(submission.receiver, submission.token, refusal, undefined);
       return 0;
@@ -84,12 +86,13 @@ export class Proposals<M> {
       principal,
     });
     slab.chunk.set(command, start + headBytes);
+    const wantedUntilMs = urgent || isReserved ? Number.POSITIVE_INFINITY : submission.deadlineMs - (submission.slackMs ?? 0);
     this.waiters.add({
       receiver: submission.receiver,
       token: submission.token,
       deadlineMs: submission.deadlineMs,
-      wantedUntilMs: submission.deadlineMs - (submission.slackMs ?? 0),
-      flags: flagsOf(submission),
+      wantedUntilMs: backlog.exists ? backlog.lateness.dueMs(wantedUntilMs, member.now()) : wantedUntilMs,
+      flags,
       chunk: slab.chunk,
       start,
       length,
@@ -123,8 +126,12 @@ export class Proposals<M> {
     const link = this.isDue(now) ? forwarding.leaderLink() : undefined;
     if (link === undefined) return;
     if (patches?.order.awaitsReturns(this.waiters, now) !== true)
-      while (this.waiters.hasWaiting && forwarding.hasRoom(link) && this.collect(member.memory.beginBatch(true)))
-        this.forward(link, now);
+      while (this.waiters.hasWaiting && forwarding.hasRoom(link)) {
+        const maxBytes = member.memory.beginBatch(true);
+        const overtakes = this.collect(maxBytes, 'overtaking') !== undefined;
+        if (!overtakes && this.collect(maxBytes, 'all') === undefined) break;
+        this.forward(link, now, overtakes);
+      }
     // No event reports when the link's send queue has room again, so poll.
     if (this.waiters.hasWaiting)
       this.holdUntilMs = now + (forwarding.hasRoom(link) ? memoryRetryMs : member.options.limits.retryMs);
@@ -134,28 +141,34 @@ export class Proposals<M> {
    * Returns the next queued commands, up to the size of one frame, or undefined if there are none. The batch ends before a command for
    * which `mustWait` returns true. The list is valid until the next call.
    */
-  collect(maxBytes: number, mustWait?: (slot: number, isFirst: boolean) => boolean): SequenceList | undefined {
-    if (maxBytes === 0) return undefined;
+  collect(
+    maxBytes: number,
+    which: 'all' | 'overtaking',
+    mustWait?: (slot: number, isFirst: boolean) => boolean,
+  ): SequenceList | undefined {
     const { waiters, batch } = this;
+    const required = which === 'all' ? 0 : waiterFlags.overtakes;
+    if (maxBytes === 0 || (required !== 0 && waiters.overtaking === 0)) return undefined;
     const { forwardBytes } = this.parts.member.options.limits;
     batch.length = 0;
     let bytes = 0;
-    let sequence = Math.max(waiters.firstWaiting, waiters.lowest);
+    let sequence = Math.max(waiters.firstWaiting, waiters.lowest, required === 0 ? 0 : waiters.firstOvertaking);
     for (; sequence < waiters.next; sequence++) {
       const slot = sequence & waiters.mask;
-      if (waiters.states[slot] !== waiterStates.waiting) continue;
+      if (waiters.states[slot] !== waiterStates.waiting || ((waiters.flags[slot] as number) & required) !== required) continue;
       bytes += waiters.lengths[slot] as number;
       if (batch.length > 0 && (bytes > forwardBytes || bytes + batch.length * commandOverheadBytes > maxBytes)) break;
       if (mustWait?.(slot, batch.length === 0) === true) break;
       batch.push(sequence);
     }
-    waiters.firstWaiting = sequence;
+    if (required === 0) waiters.firstWaiting = sequence;
+    else waiters.firstOvertaking = sequence;
     if (batch.length === 0) return undefined;
     this.inDoubt.dispatched(batch.at(batch.length - 1));
     return batch;
   }
 
-  private forward(link: LinkId, now: number): void {
+  private forward(link: LinkId, now: number, overtakes: boolean): void {
     const { waiters, batch } = this;
     const { member } = this.parts;
     const lengths: number[] = [];
@@ -183,7 +196,12 @@ export class Proposals<M> {
     if (batch.length === 0) return;
     member.counters.forwarded += batch.length;
     const timeoutsMs = timeoutsOf(waiters, batch, now);
-    this.parts.forwarding.send(link, batch.keep(), { lengths, timeoutsMs, body: this.parts.staging.builder.finish().body });
+    this.parts.forwarding.send(link, batch.keep(), {
+      lengths,
+      timeoutsMs,
+      overtakes,
+      body: this.parts.staging.builder.finish().body,
+    });
     this.parts.forwarding.trim(waiters.lowest);
   }
 

@@ -2,12 +2,12 @@ import { at } from '@quorate/interface';
 import type { ConsensusError, ConsensusErrorCode, LinkId, PrepareFailed, RejectReason } from '@quorate/interface';
 import { receivedError, splitCode, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
+import { needsNumber } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';
 import type { Backlog } from '../intake/backlog.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Links } from '../peers/links.ts';
 import type { InDoubtCommands } from './in-doubt-commands.ts';
-import type { PatchProposals } from './patch-proposals.ts';
 import type { Forwarding } from './forwarding.ts';
 import { LoadLimit } from './load-limit.ts';
 import type { Member } from '../member.ts';
@@ -30,8 +30,7 @@ export interface RefusalParts<M> {
   readonly writer: Uses<JournalWriter<M>, 'isBehind'>;
   readonly links: Uses<Links<M>, 'causes'>;
   readonly inDoubt: InDoubtCommands<M>;
-  readonly backlog: Uses<Backlog<M>, 'exists' | 'lateError'>;
-  readonly patches: Uses<PatchProposals<M>, 'logsLate'> | undefined;
+  readonly backlog: Uses<Backlog<M>, 'exists' | 'lateError' | 'lateness'>;
 }
 
 /**
@@ -83,7 +82,7 @@ export class Refusals<M> {
   }
 
   /** Returns the error with which to refuse a new command of this size, or undefined if it is accepted. */
-  refuseNew(bytes: number, urgent: boolean): ConsensusError | undefined {
+  refuseNew(bytes: number, urgent: boolean, isReserved: boolean): ConsensusError | undefined {
     const { member, apply, waiters } = this.parts;
     const { limits } = member.options;
     const notRunning = member.notRunning() ?? (urgent ? undefined : member.stateProblem());
@@ -95,9 +94,12 @@ export class Refusals<M> {
     // A leader asks later, when the state machine can tell it what the command does.
     const noRoom = member.leading ? undefined : this.parts.disk.refusal(bytes, urgent ? false : undefined);
     if (noRoom !== undefined) return noRoom;
-    const full = waiters.full || waiters.bytes + bytes > limits.inFlightBytes || (member.leading && this.parts.writer.isBehind);
-    const fits = !full && (urgent || this.hasCapacity) && apply.unapplied <= limits.unappliedEntries;
-    if (fits && member.share?.commands.take(bytes + commandOverheadBytes, urgent) !== false) return undefined;
+    const full =
+      (waiters.full && !isReserved) ||
+      waiters.bytes + bytes > limits.inFlightBytes ||
+      (member.leading && this.parts.writer.isBehind);
+    const fits = !full && (urgent || isReserved || this.hasCapacity) && apply.unapplied <= limits.unappliedEntries;
+    if (fits && member.share?.commands.take(bytes + commandOverheadBytes, urgent || isReserved) !== false) return undefined;
     member.counters.overloaded += 1;
     const what = fits ? "this group has its share of the node's limits.inFlightBytes" : 'this member has too many commands';
     return this.refuse('E_OVERLOADED', `${what} in flight. Try again later.${this.parts.links.causes.saturated()}`);
@@ -198,9 +200,9 @@ export class Refusals<M> {
   }
 
   private markLate(sequence: number): boolean {
-    const { member, waiters, patches } = this.parts;
+    const { member, waiters } = this.parts;
     const slot = sequence & waiters.mask;
-    if (patches?.logsLate(waiters.chunks[slot]?.[at(waiters.starts, slot) + 1]) !== true) return false;
+    if (!needsNumber(waiters.chunks[slot] as Uint8Array, at(waiters.starts, slot))) return false;
     waiters.flags[slot] = at(waiters.flags, slot) | waiterFlags.late;
     // The deadline now only ends the wait if the answer never comes.
     waiters.postpone(slot, member.now() + member.options.limits.requestTimeoutMs);

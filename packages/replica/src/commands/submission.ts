@@ -21,11 +21,14 @@ export interface Submission {
   readonly token: number;
   /** Exempts the command from load shedding. It is meant for commands that reduce the load, or that other work depends on. */
   readonly urgent?: boolean;
+  /** Lets the command overtake those in a backlog. Its effect must not depend on the order. */
+  readonly overtakes?: boolean;
 }
 
-/** Returns the flags with which a command starts to wait, which say whether and where it may be retried. */
-export function flagsOf({ kind, isFenced }: Submission): number {
-  if (isFenced === true) return waiterFlags.leaderOnly | waiterFlags.fenced;
+/** Returns the flags with which a command starts to wait, which say whether and where it may be retried, and whether it may overtake. */
+export function flagsOf({ kind, isFenced, overtakes }: Submission): number {
+  if (isFenced === true) return waiterFlags.leaderOnly | waiterFlags.fenced | waiterFlags.overtakes;
   if (kind === envelopeKinds.sessionCommand || kind === envelopeKinds.idCommand) return waiterFlags.session;
-  return isLeaderOnly(kind) ? waiterFlags.leaderOnly : 0;
+  const isFirst = overtakes === true || kind === envelopeKinds.openSession || kind === envelopeKinds.beginTenure;
+  return (isLeaderOnly(kind) ? waiterFlags.leaderOnly : 0) | (isFirst ? waiterFlags.overtakes : 0);
 }

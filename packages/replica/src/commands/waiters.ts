@@ -40,7 +40,12 @@ export const waiterFlags = {
   fenced: 32,
   /** The command is too late to be run, but must reach the log to use up its number in a session. */
   late: 64,
+  /** The command may be taken ahead of those without this flag. */
+  overtakes: 128,
 } as const;
+
+/** The number of commands with the flag `overtakes` that are never shed, and have room even if the others have taken all. */
+const reservedCommands = 256;
 
 /** A command to add to `Waiters`. `chunk` holds its envelope and bytes at `start`. */
 export interface NewWaiter {
@@ -78,6 +83,9 @@ export class Waiters {
   next = 1;
   /** A lower bound on the sequence numbers of the commands that wait for a leader. */
   firstWaiting = 1;
+  /** The same for the commands that may overtake, and the number of those that are unanswered. */
+  firstOvertaking = 1;
+  overtaking = 0;
   pending = 0;
   bytes = 0;
   /** The total size of all commands since the start. */
@@ -118,6 +126,11 @@ export class Waiters {
     return this.next - this.lowest > this.mask && this.mask + 1 >= this.capacity && !this.canEvict();
   }
 
+  /** True if another command that may overtake can be added, even if the ring is `full`. The ring may then grow beyond its capacity. */
+  get hasReserve(): boolean {
+    return this.overtaking < reservedCommands && this.next - this.lowest < this.capacity + reservedCommands;
+  }
+
   get earliestDeadlineMs(): number {
     return this.pending === 0 ? Number.POSITIVE_INFINITY : this.earliestMs;
   }
@@ -138,6 +151,7 @@ export class Waiters {
     this.tokens[slot] = waiter.token;
     this.receivers[slot] = waiter.receiver;
     this.next = sequence + 1;
+    if ((waiter.flags & waiterFlags.overtakes) !== 0 && this.overtaking++ === 0) this.firstOvertaking = sequence;
     this.pending += 1;
     this.bytes += waiter.length;
     this.bytesTaken += waiter.length;
@@ -179,6 +193,11 @@ export class Waiters {
   requeue(sequence: number): void {
     this.states[sequence & this.mask] = waiterStates.waiting;
     this.firstWaiting = Math.min(this.firstWaiting, sequence);
+    this.firstOvertaking = Math.min(this.firstOvertaking, sequence);
+  }
+
+  deadlineAt(slot: number): number {
+    return at(this.deadlines, slot);
   }
 
   /** Gives a command that is in the ring a later deadline. */
@@ -249,6 +268,7 @@ export class Waiters {
 
   private free(slot: number): void {
     this.states[slot] = waiterStates.free;
+    if (((this.flags[slot] as number) & waiterFlags.overtakes) !== 0) this.overtaking -= 1;
     this.pending -= 1;
     this.bytes -= this.lengths[slot] as number;
     this.chunks[slot] = undefined;
@@ -261,12 +281,11 @@ export class Waiters {
   }
 
   private makeRoom(): void {
-    if (this.mask + 1 < this.capacity) {
+    if (this.mask + 1 < this.capacity || !this.canEvict()) {
       this.resize((this.mask + 1) * 2);
       return;
     }
     const slot = this.lowest & this.mask;
-    invariant(this.states[slot] === waiterStates.dispatched, 'only a dispatched command may be evicted from the ring');
     this.stragglers.set(this.lowest, {
       receiver: this.receivers[slot] as Receiver,
       token: at(this.tokens, slot),

@@ -18,6 +18,8 @@ export interface Application {
   tryUpgrade(version: number): Iterator<undefined, TrialResult>;
   /** Returns the form of a reply that a client's session stores. */
   readonly storedReply: (reply: Uint8Array) => Uint8Array;
+  /** Returns the reply to a command that was not run. */
+  readonly refusalReply: (reason: RefusalReason) => Uint8Array;
   readonly patches: Patches;
   readonly shape: Shape;
   /** Called once, before the replica starts. */
@@ -83,7 +85,7 @@ export interface Patches {
   hash(): FrozenHash | undefined;
 }
 
-/** Why a leader does not run a mutation. */
+/** Why a leader does not run a command or a mutation. */
 export interface RefusalReason {
   readonly code: 'E_STATE_MACHINE' | 'E_TIMEOUT';
   readonly text: string;

@@ -66,6 +66,8 @@ const table = {
   },
   stateChecks: { bit: 12, isOffered: ({ options }: Setting): boolean => options.stateMachine.compareStates === true },
   stateRepairs: { bit: 13, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
+  // Until every member has this, a late command of a client's session runs.
+  fillers: { bit: 16 },
   fragments: { bit: fragmentsBit as number },
 } as const;
 

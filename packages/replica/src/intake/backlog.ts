@@ -1,22 +1,30 @@
 import type { ConsensusError, Index } from '@quorate/interface';
+import type { ApplyCost } from '../apply/apply-cost.ts';
+import type { RefusalReason } from '../deploys/application.ts';
 import { entriesBetween } from '../eras/era.ts';
+import type { Member } from '../member.ts';
+import { Lateness } from '../user-code/lateness.ts';
 import type { Claim } from '../user-code/time-budget.ts';
-import type { IntakeParts } from './intake.ts';
+import type { OpenRuns } from './open-runs.ts';
 
 /** Where the commands that wait on a leader come from. */
 export type Source = 'own' | 'forwarded';
 
-type BacklogParts<M> = Pick<IntakeParts<M>, 'member' | 'apply' | 'staging' | 'patches'>;
+interface BacklogParts<M> {
+  readonly member: Member<M>;
+  readonly apply: { readonly applied: Index; readonly cost: ApplyCost };
+  readonly staging: { readonly runs: Readonly<OpenRuns> };
+  readonly patches: { ran(durationMs: number): void } | undefined;
+}
 
 /** Each slice of `prepare` ends with a write and a sync, so it is this many times as long as the others, and comes less often. */
 const slicesPerBatch = 5;
 /** If applying an entry takes less, the load limit bounds the wait well enough. */
 const slowApplyMs = 1;
-/** Latency varies, so a command is dropped unless it has this multiple of the measured latency left. */
-const marginFactor = 1.5;
 
 export const lateText: string =
   "the command waited too long behind others on the leader, and was dropped. Send fewer or cheaper ones; the leader's metrics have the time of each type.";
+export const tooLate: RefusalReason = { code: 'E_TIMEOUT', text: lateText };
 
 /**
  * Decides how many commands a leader takes now, if users' code is the bottleneck: in `prepare`, which also runs mutations, or in `apply`.
@@ -27,6 +35,7 @@ export class Backlog<M> {
   last: Source = 'own';
   /** The time at which the latest command ended. */
   nowMs = 0;
+  readonly lateness: Lateness;
   private readonly parts: BacklogParts<M>;
   private readonly claim: Claim;
   private readonly isBehind: Record<Source, boolean> = { own: false, forwarded: false };
@@ -34,12 +43,11 @@ export class Backlog<M> {
   private room = 0;
   /** The slice whose time until it is applied is being measured. */
   private sample: { readonly startMs: number; index: Index | undefined } | undefined;
-  private latencyMs = 0;
-  private marginMs = 0;
 
   constructor(parts: BacklogParts<M>) {
     this.parts = parts;
     this.claim = parts.member.userTime.budget.claim('prepare', parts.member.schedule);
+    this.lateness = new Lateness(2 * parts.member.options.limits.waitMs);
   }
 
   /** False if commands pass without users' code, and so need none of the other methods. */
@@ -57,7 +65,7 @@ export class Backlog<M> {
   begin(source: Source): boolean {
     const { claim } = this;
     this.room = this.roomInLog();
-    if (this.room <= 0 || !claim.begin(slicesPerBatch * this.parts.member.options.limits.sliceMs)) {
+    if (!this.hasRoom || !claim.begin(slicesPerBatch * this.parts.member.options.limits.sliceMs)) {
       this.isBehind[source] = true;
       return false;
     }
@@ -83,12 +91,16 @@ export class Backlog<M> {
   }
 
   get isUsedUp(): boolean {
-    return this.room <= 0 || this.nowMs >= this.untilMs;
+    return !this.hasRoom || this.nowMs >= this.untilMs;
+  }
+
+  private get hasRoom(): boolean {
+    return this.room + this.parts.apply.cost.pendingFillers > 0;
   }
 
   end(source: Source, hasMore: boolean): void {
     // Without room, the next turn comes when entries are applied.
-    this.claim.end(hasMore && this.room > 0);
+    this.claim.end(hasMore && this.hasRoom);
     this.isBehind[source] = hasMore;
     if (hasMore) this.sample ??= { startMs: this.claim.startMs, index: undefined };
   }
@@ -96,11 +108,6 @@ export class Backlog<M> {
   /** Notes that nothing of a source waits. */
   drained(source: Source): void {
     this.isBehind[source] = false;
-  }
-
-  /** True if a command would not be answered by its deadline. */
-  isLate(deadlineMs: number, nowMs: number = this.nowMs): boolean {
-    return nowMs + this.marginMs >= deadlineMs;
   }
 
   lateError(): ConsensusError {
@@ -111,14 +118,11 @@ export class Backlog<M> {
   observe(now: number): void {
     const { sample } = this;
     const { member, apply } = this.parts;
-    if (!this.exists || !member.leading) {
-      this.sample = undefined;
-      this.latencyMs = this.marginMs = 0;
-    } else if (sample !== undefined && apply.applied >= (sample.index ??= member.core?.status().last ?? 0)) {
-      // The lower of two samples counts, so that a single pause drops nothing.
-      const latencyMs = now - sample.startMs;
-      this.marginMs = Math.min(marginFactor * Math.min(latencyMs, this.latencyMs), 2 * member.options.limits.waitMs);
-      this.latencyMs = latencyMs;
+    const exists = this.exists && member.leading;
+    this.lateness.observe(exists, now);
+    if (!exists) this.sample = undefined;
+    else if (sample !== undefined && apply.applied >= (sample.index ??= member.core?.status().last ?? 0)) {
+      this.lateness.took(now - sample.startMs);
       this.sample = undefined;
     }
   }

@@ -1,6 +1,7 @@
 import { at } from '@quorate/interface';
 import type { ConsensusError, ConsensusErrorCode, Forward, LinkId } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
+import { needsNumber } from '../apply/envelope.ts';
 import { timeoutAt } from '../commands/forwarded-timeouts.ts';
 import type { FailedPrepare } from '../commands/forwarding.ts';
 import { keepsCode } from '../commands/prepare-command.ts';
@@ -26,6 +27,11 @@ interface ForwardedFrame {
   loadedBytes: number;
 }
 
+interface Queue {
+  frames: ForwardedFrame[];
+  bytes: number;
+}
+
 /** Proposes or refuses forwarded batches in order. A batch that takes longer than a time slice is proposed in parts. */
 export class ForwardedBatches<M> {
   /** The link of the batch that was proposed last. */
@@ -33,8 +39,11 @@ export class ForwardedBatches<M> {
   private readonly member: Member<M>;
   private readonly parts: IntakeParts<M>;
   private readonly holdsCommands: () => boolean;
-  private queue: ForwardedFrame[] = [];
-  private queuedBytes = 0;
+  /** Batches that may overtake have a queue of their own, so that the others cannot take their room. */
+  private readonly overtaking: Queue = { frames: [], bytes: 0 };
+  private readonly others: Queue = { frames: [], bytes: 0 };
+  /** True if the last slice has ended with a batch that overtook others. Those others then get the next one. */
+  private hasOvertaken = false;
   /** True while the rest of a batch waits for something that may end without a turn. */
   private isHeld = false;
 
@@ -46,22 +55,29 @@ export class ForwardedBatches<M> {
 
   take(link: LinkId, message: Forward, raw: Uint8Array): void {
     const { member, parts } = this;
-    const isDirect = this.queue.length === 0 && !parts.backlog.isNeeded && !preloads(parts);
+    const queue = message.overtakes === true ? this.overtaking : this.others;
+    const isDirect = this.isEmpty && !parts.backlog.isNeeded && !preloads(parts);
     const [arrivedMs, { role }] = [isDirect ? 0 : member.now(), member];
     const frame = { link, message, raw, arrivedMs, role, count: 0, start: 0, loadedCount: 0, loadedBytes: 0 };
     if (isDirect) {
       if (this.admits(frame)) this.propose(frame, undefined);
-    } else if (this.queuedBytes > member.options.limits.core.uncommittedBytes) this.refuse(frame, 'E_OVERLOADED');
+    } else if (queue.bytes > member.options.limits.core.uncommittedBytes) this.refuse(frame, 'E_OVERLOADED');
     else {
-      this.queue.push(frame);
-      this.queuedBytes += raw.length;
+      queue.frames.push(frame);
+      queue.bytes += raw.length;
     }
   }
 
   /** The sender takes these batches for lost. */
   linkDown(link: LinkId): void {
-    this.queue = this.queue.filter((frame) => frame.link !== link);
-    this.queuedBytes = this.queue.reduce((sum, { raw }) => sum + raw.length, 0);
+    for (const queue of [this.overtaking, this.others]) {
+      queue.frames = queue.frames.filter((frame) => frame.link !== link);
+      queue.bytes = queue.frames.reduce((sum, { raw }) => sum + raw.length, 0);
+    }
+  }
+
+  private get isEmpty(): boolean {
+    return this.others.frames.length + this.overtaking.frames.length === 0;
   }
 
   /** Called once per turn. */
@@ -69,23 +85,32 @@ export class ForwardedBatches<M> {
     const { backlog } = this.parts;
     this.isHeld = false;
     if (backlog.exists) this.dropLate();
-    if (this.queue.length === 0) return backlog.drained('forwarded');
+    if (this.isEmpty) return backlog.drained('forwarded');
     // Refusals need no time slice, and must not wait for one.
     const mayRun = this.member.leading && this.member.servesFollowers;
     if (mayRun && !backlog.begin('forwarded')) return undefined;
     const loadUntilMs = this.member.now() + this.member.options.limits.sliceMs;
+    for (const queue of this.hasOvertaken ? [this.others, this.overtaking] : [this.overtaking, this.others])
+      if (!this.workOn(queue, mayRun, loadUntilMs)) break;
+    return mayRun ? backlog.end('forwarded', !this.isEmpty && !this.isHeld) : undefined;
+  }
+
+  /** Returns true if the queue has become empty. */
+  private workOn(queue: Queue, mayRun: boolean, loadUntilMs: number): boolean {
+    const { backlog } = this.parts;
     let done = 0;
-    for (const frame of this.queue) {
+    for (const frame of queue.frames) {
       if (mayRun && (backlog.isUsedUp || !this.load(frame, loadUntilMs))) break;
       if (this.admits(frame)) {
+        this.hasOvertaken = queue === this.overtaking;
         this.propose(frame, backlog);
         if (frame.count < frame.message.lengths.length) break;
       } else if (this.isHeld) break;
-      this.queuedBytes -= frame.raw.length;
+      queue.bytes -= frame.raw.length;
       done += 1;
     }
-    this.queue.splice(0, done);
-    return mayRun ? backlog.end('forwarded', this.queue.length > 0 && !this.isHeld) : undefined;
+    queue.frames.splice(0, done);
+    return queue.frames.length === 0;
   }
 
   nextDeadlineMs(now: number): number {
@@ -94,7 +119,7 @@ export class ForwardedBatches<M> {
 
   /** Proposes the rest of a batch, which is stamped in place. With a `backlog`, it stops when the slice is used up. */
   private propose(frame: ForwardedFrame, backlog: Backlog<M> | undefined): void {
-    const { member, staging, patches, forwarding } = this.parts;
+    const { member, staging, forwarding } = this.parts;
     const { link, message, raw, count: from } = frame;
     const { token, lengths } = message;
     const stamp = staging.stampAt(member.now());
@@ -103,8 +128,8 @@ export class ForwardedBatches<M> {
     for (; frame.count < lengths.length; frame.count += 1) {
       if (backlog?.isUsedUp === true) break;
       const length = lengths[frame.count] as number;
-      const isLate = backlog?.isLate(frame.arrivedMs + timeoutAt(message, frame.count)) === true;
-      const isDropped = isLate && patches?.logsLate(raw[frame.start + 1]) !== true;
+      const isLate = backlog !== undefined && this.isLate(frame, backlog.nowMs);
+      const isDropped = isLate && !needsNumber(raw, frame.start);
       const flags = isLate ? waiterFlags.late : 0;
       const error = isDropped ? (late ??= backlog.lateError()) : staging.addStamped(raw, frame.start, length, stamp, flags);
       if (!isDropped) backlog?.ran();
@@ -119,25 +144,27 @@ export class ForwardedBatches<M> {
     if (unprepared.length > 0 && message.hearsUnprepared === true) forwarding.reportPrepareFailures(link, token, unprepared);
   }
 
+  /** True if the next command of a batch would not be answered in time. */
+  private isLate({ message, count, arrivedMs }: ForwardedFrame, now: number): boolean {
+    const { lateness } = this.parts.backlog;
+    return lateness.isLate(lateness.dueMs(arrivedMs + timeoutAt(message, count), arrivedMs), now);
+  }
+
   /** Drops the oldest commands without waiting for a time slice, so that their callers learn the outcome before they give up. */
   private dropLate(): void {
-    const { backlog, patches, forwarding } = this.parts;
+    const { forwarding } = this.parts;
     const nowMs = this.member.now();
-    for (let frame = this.queue[0]; frame !== undefined; frame = this.queue[0]) {
-      const { link, message, raw, arrivedMs } = frame;
+    for (let frame = this.others.frames[0]; frame !== undefined; frame = this.others.frames[0]) {
+      const { link, message, raw } = frame;
       const dropped: FailedPrepare[] = [];
       for (; frame.count < message.lengths.length; frame.start += at(message.lengths, frame.count++)) {
-        if (
-          !backlog.isLate(arrivedMs + timeoutAt(message, frame.count), nowMs) ||
-          patches?.logsLate(raw[frame.start + 1]) === true
-        )
-          break;
+        if (!this.isLate(frame, nowMs) || needsNumber(raw, frame.start)) break;
         dropped.push({ position: frame.count, why: `E_TIMEOUT: ${lateText}` });
       }
       if (dropped.length > 0) forwarding.reportPrepareFailures(link, message.token, dropped);
       if (frame.count < message.lengths.length) return;
-      this.queue.shift();
-      this.queuedBytes -= raw.length;
+      this.others.frames.shift();
+      this.others.bytes -= raw.length;
     }
   }
 
@@ -145,7 +172,7 @@ export class ForwardedBatches<M> {
   private admits(frame: ForwardedFrame): boolean {
     const { member } = this;
     const isDeposed = frame.role !== member.role;
-    const refusal = this.refusal(frame.count === 0 ? frame.raw.length : 0) ?? (isDeposed ? 'E_NOT_READY' : undefined);
+    const refusal = this.refusal(frame) ?? (isDeposed ? 'E_NOT_READY' : undefined);
     if (refusal === undefined) return true;
     // The sender of an earlier release cannot be told that only the rest is refused.
     this.isHeld = frame.count > 0 && !isDeposed && member.leading && member.servesFollowers;
@@ -158,13 +185,19 @@ export class ForwardedBatches<M> {
     this.parts.forwarding.refuse({ link, message, from: count, to: message.lengths.length }, code);
   }
 
-  private refusal(bytes: number): 'E_NOT_LEADER' | 'E_NOT_READY' | 'E_TRANSFERRING' | 'E_OVERLOADED' | undefined {
+  private refusal({
+    count,
+    raw,
+    message,
+  }: ForwardedFrame): 'E_NOT_LEADER' | 'E_NOT_READY' | 'E_TRANSFERRING' | 'E_OVERLOADED' | undefined {
     const { member, apply, writer } = this.parts;
     if (member.role?.role !== 'leader') return 'E_NOT_LEADER';
     if (!member.leading || this.holdsCommands()) return 'E_NOT_READY';
     if (!member.servesFollowers) return 'E_TRANSFERRING';
     if (writer.isBehind || member.memory.beginBatch(false) === 0) return 'E_OVERLOADED';
-    const isFull = apply.unapplied > member.options.limits.unappliedEntries || member.share?.commands.take(bytes) === false;
+    const isFull =
+      apply.unapplied > member.options.limits.unappliedEntries ||
+      member.share?.commands.take(count === 0 ? raw.length : 0, message.overtakes) === false;
     return isFull ? 'E_OVERLOADED' : undefined;
   }
 

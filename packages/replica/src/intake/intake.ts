@@ -1,3 +1,20 @@
+// The intake decides which commands a leader logs, and when.
+//
+// Commands come from two sources: this member's callers and clients, whose commands wait in `Proposals` (own-commands.ts), and followers,
+// which forward batches (forwarded-batches.ts). Both pass each command to `Staging`, which stamps it, lets the state machine prepare it, and
+// hands the batch to the core. Usually that happens in the turn in which a command arrives.
+//
+// Commands stay outside the log for two reasons. The leader may hold all of them back, because its clock, a version, a chain of patches or a
+// change of protocol must be settled first; `holdsCommands` and `take` ask for these. Or users' code is the bottleneck. `Backlog` then gives
+// the sources time slices in turn, and the rest waits. Waiting outside the log matters, because a committed entry must run on every member,
+// while a waiting command can be dropped for free. `Lateness` has the rule for that, which queries follow too.
+//
+// The commands of each source enter the log in their order. The only exception are those that may overtake, such as renewals, which get at
+// most every second slice of their source. A dropped command of a client's session leaves a refusal in the log, because a session cannot skip
+// a number.
+//
+// The intake does not answer callers, and does not decide how many commands a member accepts. `Proposals` and `Refusals` do that.
+
 import type { Forward, Index, LinkId, RejectReason } from '@quorate/interface';
 import type { ApplyCost } from '../apply/apply-cost.ts';
 import type { Forwarding } from '../commands/forwarding.ts';
@@ -55,7 +72,10 @@ export class Intake<M> {
   observe(now: number): void {
     const { member, apply, backlog, staging } = this.parts;
     backlog.observe(now);
-    if (member.leading && staging.runs.list.length === 0 && apply.applied >= this.appendedUpTo) member.memory.drained();
+    if (!member.leading || staging.runs.list.length > 0 || apply.applied < this.appendedUpTo) return;
+    member.memory.drained();
+    // Fillers that the core has rejected, or that another leader has replaced, are never applied.
+    apply.cost.pendingFillers = 0;
   }
 
   /** Proposes what this turn has time for. Returns true if the leader holds commands back. */

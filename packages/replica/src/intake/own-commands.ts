@@ -1,15 +1,20 @@
+import { at } from '@quorate/interface';
 import { ensureOwnBytes } from '../commands/command-slab.ts';
 import type { SequenceList } from '../commands/run-builder.ts';
-import { waiterStates } from '../commands/waiters.ts';
+import { waiterFlags, waiterStates } from '../commands/waiters.ts';
 import type { Backlog } from './backlog.ts';
 import type { IntakeParts } from './intake.ts';
 import { preloadOwn, preloads } from './preloading.ts';
+
+type MustWait = (slot: number, isFirst: boolean) => boolean;
 
 /** Proposes the queued commands of the leader's own callers and clients. */
 export class OwnCommands<M> {
   private readonly parts: IntakeParts<M>;
   /** True if the next command waits for `DurableState.preload` in the next turn. */
   private isLoading = false;
+  /** True if the last slice has ended with commands that overtook others. Those others then get the next one. */
+  private hasOvertaken = false;
 
   constructor(parts: IntakeParts<M>) {
     this.parts = parts;
@@ -26,10 +31,13 @@ export class OwnCommands<M> {
     if (backlog?.begin('own') === false) return undefined;
     this.isLoading = false;
     const mustWait = preloads(this.parts) ? this.loadingUntil(member.now() + member.options.limits.sliceMs) : undefined;
+    const mayOvertake = backlog?.exists === true && !this.hasOvertaken;
     while (waiters.hasWaiting) {
       const maxBytes = member.memory.beginBatch(true);
-      const batch = this.isLoading ? undefined : proposals.collect(maxBytes, mustWait);
+      const first = mayOvertake && !this.isLoading ? this.collectOvertaking(maxBytes, now, mustWait) : undefined;
+      const batch = first ?? (this.isLoading ? undefined : proposals.collect(maxBytes, 'all', mustWait));
       if (batch === undefined) break;
+      this.hasOvertaken = first !== undefined;
       if (mustWait !== undefined) backlog?.loaded();
       this.propose(batch, now, backlog);
       if (backlog?.isUsedUp === true) break;
@@ -42,8 +50,20 @@ export class OwnCommands<M> {
     return undefined;
   }
 
+  /**
+   * A leader task's command may depend on the order. It may, for example, end a lease whose renewal waits ahead of it. So it overtakes
+   * only when it comes close to its deadline.
+   */
+  private collectOvertaking(maxBytes: number, now: number, mustWait: MustWait | undefined): SequenceList | undefined {
+    const { member, waiters, proposals } = this.parts;
+    const closeMs = now + member.options.limits.requestTimeoutMs / 2;
+    const hasTime = (slot: number): boolean =>
+      (at(waiters.flags, slot) & waiterFlags.fenced) !== 0 && waiters.deadlineAt(slot) > closeMs;
+    return proposals.collect(maxBytes, 'overtaking', (slot, isFirst) => hasTime(slot) || mustWait?.(slot, isFirst) === true);
+  }
+
   /** Returns a function that reads ahead for a command, and says whether more is left to read. The first of a batch has no time limit. */
-  private loadingUntil(untilMs: number): (slot: number, isFirst: boolean) => boolean {
+  private loadingUntil(untilMs: number): MustWait {
     return (slot, isFirst) => (this.isLoading = !preloadOwn(this.parts, slot, isFirst ? Infinity : untilMs));
   }
 
@@ -56,13 +76,14 @@ export class OwnCommands<M> {
     for (let i = 0; i < length; i++) {
       const sequence = batch.at(i);
       const slot = sequence & waiters.mask;
-      if (backlog?.isUsedUp === true) {
-        waiters.firstWaiting = sequence;
-        break;
-      }
       // The callback of an earlier command that has failed may have withdrawn this one.
       if (waiters.states[slot] !== waiterStates.waiting) continue;
-      if (backlog?.isLate(waiters.wantedUntil[slot] as number) === true && proposals.refusals.dropLate(sequence)) continue;
+      if (backlog?.isUsedUp === true) {
+        waiters.requeue(sequence);
+        break;
+      }
+      const isLate = backlog?.lateness.isLate(waiters.wantedUntil[slot] as number, backlog.nowMs) === true;
+      if (isLate && proposals.refusals.dropLate(sequence)) continue;
       ensureOwnBytes(waiters, staging.slab, slot);
       const chunk = waiters.chunks[slot] as Uint8Array;
       const start = waiters.starts[slot] as number;

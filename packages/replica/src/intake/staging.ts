@@ -1,12 +1,22 @@
 import { ConsensusError, invariant, payloadBytes } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
-import { envelopeBytes, envelopeKinds, EnvelopeStamper, ownEntry, patchEnvelopeVersion } from '../apply/envelope.ts';
+import {
+  envelopeBytes,
+  envelopeKinds,
+  EnvelopeStamper,
+  envelopeVersion,
+  fillerEnvelopeVersion,
+  ownEntry,
+  patchEnvelopeVersion,
+} from '../apply/envelope.ts';
 import type { EnvelopeKind } from '../apply/envelope.ts';
 import { CommandSlab } from '../commands/command-slab.ts';
 import { prepareCommand } from '../commands/prepare-command.ts';
 import { RunBuilder } from '../commands/run-builder.ts';
 import { waiterFlags } from '../commands/waiters.ts';
+import { applicationOf } from '../deploys/application.ts';
 import { featureOfEntry } from '../features/feature-table.ts';
+import { tooLate } from './backlog.ts';
 import type { IntakeParts } from './intake.ts';
 import { type OpenRun, OpenRuns } from './open-runs.ts';
 import { isChecked } from './preloading.ts';
@@ -57,6 +67,12 @@ export class Staging<M> {
     const feature = featureOfEntry[kind];
     const obstacle = feature && features.entryObstacle(feature);
     if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
+    const isLate = (flags & waiterFlags.late) !== 0;
+    const filler = isLate && patches?.isOn !== true ? this.filler() : undefined;
+    if (filler !== undefined) {
+      this.parts.apply.cost.pendingFillers += 1;
+      return this.addWith(chunk.subarray(start, start + envelopeBytes(kind)), filler, fillerEnvelopeVersion);
+    }
     if (!(prepares || isLimited) || !isChecked(kind, flags)) {
       memory.proposed(length - envelopeBytes(kind));
       this.builder.add(chunk, start, length);
@@ -65,20 +81,37 @@ export class Staging<M> {
     const envelope = chunk.subarray(start, start + length);
     const headBytes = this.parts.forwarding.commandAt(envelope);
     const command = chunk.subarray(start + headBytes, start + length);
-    const patch = patches?.isOn === true ? patches.prepare(envelope, stamp, (flags & waiterFlags.late) !== 0) : undefined;
+    const patch = patches?.isOn === true ? patches.prepare(envelope, stamp, isLate) : undefined;
     const prepared = patch ?? prepareCommand(this.parts, command, stamp);
     if (prepared instanceof ConsensusError) return prepared;
-    memory.proposed(prepared.length);
-    if (prepared === command) {
-      this.builder.add(chunk, start, length);
-      return undefined;
-    }
-    this.slab.reserve(headBytes + prepared.length);
-    this.slab.chunk.set(chunk.subarray(start, start + headBytes), this.slab.start);
-    if (patch !== undefined) this.slab.chunk[this.slab.start] = patchEnvelopeVersion;
-    this.slab.chunk.set(prepared, this.slab.start + headBytes);
-    this.builder.add(this.slab.chunk, this.slab.start, headBytes + prepared.length);
+    if (prepared !== command)
+      return this.addWith(
+        envelope.subarray(0, headBytes),
+        prepared,
+        patch === undefined ? envelopeVersion : patchEnvelopeVersion,
+      );
+    memory.proposed(command.length);
+    this.builder.add(chunk, start, length);
     return undefined;
+  }
+
+  /** Adds an entry that has the envelope of a command, and other contents. */
+  private addWith(head: Uint8Array, contents: Uint8Array, version: number): undefined {
+    const { slab } = this;
+    this.parts.member.memory.proposed(contents.length);
+    slab.reserve(head.length + contents.length);
+    slab.chunk.set(head, slab.start);
+    slab.chunk[slab.start] = version;
+    slab.chunk.set(contents, slab.start + head.length);
+    this.builder.add(slab.chunk, slab.start, head.length + contents.length);
+  }
+
+  /** Returns the reply that is logged in place of a late command. Only a plain state has a form for it, so other commands still run. */
+  private filler(): Uint8Array | undefined {
+    const { member, features } = this.parts;
+    return features.entryObstacle('fillers') === undefined
+      ? applicationOf(member.options.stateMachine)?.refusalReply(tooLate)
+      : undefined;
   }
 
   /** Proposes an entry of the replica itself at once, ahead of the queued commands and regardless of load. Its `sessionCommand` carries only the time. */

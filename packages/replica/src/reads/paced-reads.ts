@@ -1,5 +1,6 @@
 import type { ConsensusError, ReadReport } from '@quorate/interface';
 import type { Member } from '../member.ts';
+import { Lateness } from '../user-code/lateness.ts';
 import type { Claim } from '../user-code/time-budget.ts';
 
 /** A state machine that says what a read asks for, as a plain state does. Reads of the `state` share their work, and others are barriers. */
@@ -10,13 +11,15 @@ export interface PacedMachine {
 interface Read {
   readonly request: Uint8Array | undefined;
   readonly deadlineMs: number;
+  readonly slackMs?: number | undefined;
+  readonly urgent?: boolean;
   readonly consumer?: { readonly hasRoom: boolean; readonly isGone: boolean };
 }
 
 type Method = ReadReport['method'];
 
 /** A read that may be answered now. It stays correct while it waits, because the state only becomes newer. */
-type Ready<R> = readonly [read: R, method: Method];
+type Ready<R> = readonly [read: R, method: Method, dueMs: number];
 
 interface Reader<R> {
   run(read: R, method: Method): void;
@@ -32,6 +35,7 @@ export class PacedReads<M, R extends Read> {
   private readonly reader: Reader<R>;
   private readonly machine: PacedMachine;
   private readonly claim: Claim;
+  private readonly lateness: Lateness;
   private readonly waiting: Record<'query' | 'state', Ready<R>[]> = { query: [], state: [] };
   private stateDueMs = Number.NEGATIVE_INFINITY;
   /** A lower bound on the deadlines of the waiting reads. */
@@ -46,6 +50,7 @@ export class PacedReads<M, R extends Read> {
     this.reader = reader;
     this.machine = member.options.stateMachine as PacedMachine;
     this.claim = member.userTime.budget.claim('reads', member.schedule);
+    this.lateness = new Lateness(2 * member.options.limits.waitMs);
   }
 
   get size(): number {
@@ -58,18 +63,27 @@ export class PacedReads<M, R extends Read> {
     return this.claim.isWaiting || (share !== undefined && this.spentMs >= options.limits.sliceMs);
   }
 
+  get hasBacklog(): boolean {
+    return this.waiting.query.length > 0 && this.isBehind;
+  }
+
   take(read: R, method: Method): void {
     const { member, machine, reader } = this;
     const kind = machine.readKind === undefined ? 'query' : machine.readKind(read.request as Uint8Array);
     if (kind === undefined) return reader.run(read, method);
     const waiting = this.waiting[kind];
-    if (waiting.length === 0 && (kind === 'query' ? this.tryQuery(read, method) : this.tryState([[read, method]]))) return;
+    if (
+      waiting.length === 0 &&
+      (kind === 'query' ? this.tryQuery(read, method) : this.tryState([[read, method, read.deadlineMs]]))
+    )
+      return;
     if (this.size >= member.options.limits.pendingReads) {
       member.counters.overloaded += 1;
       const text = 'too many reads are pending on this member. Try again later.';
       return reader.fail(read, member.error('E_OVERLOADED', text, 'not-applied'));
     }
-    waiting.push([read, method]);
+    const wantedUntilMs = read.urgent === true ? Number.POSITIVE_INFINITY : read.deadlineMs - (read.slackMs ?? 0);
+    waiting.push([read, method, this.lateness.dueMs(wantedUntilMs, member.now())]);
     this.earliestMs = Math.min(this.earliestMs, read.deadlineMs);
     // The turn sets the timer for the deadline.
     member.schedule();
@@ -78,7 +92,7 @@ export class PacedReads<M, R extends Read> {
   /** Called once per turn. */
   proceed(): void {
     this.spentMs = 0;
-    if (this.size === 0) return;
+    if (this.size === 0) return this.lateness.observe(false, 0);
     const { waiting } = this;
     this.expire(this.member.now());
     const states = waiting.state.splice(0);
@@ -89,10 +103,11 @@ export class PacedReads<M, R extends Read> {
     // Reads that callbacks add meanwhile wait for the next turn, because the clock may stand still.
     for (const { length } = queries; seen < length && !this.isBehind; seen++) {
       const ready = queries[seen] as Ready<R>;
-      if (this.isWanted(ready[0], this.claim.startMs) && !this.tryQuery(...ready)) left.push(ready);
+      if (this.isWanted(ready, this.member.now()) && !this.tryQuery(ready[0], ready[1])) left.push(ready);
     }
     if (seen > 0) waiting.query = left.concat(queries.slice(seen));
     if (this.size > 0 && this.isBehind && !this.claim.isWaiting) this.member.schedule();
+    return this.lateness.observe(this.hasBacklog, this.member.now());
   }
 
   /** Polling is needed because nothing reports when a client's send queue has drained. */
@@ -110,16 +125,16 @@ export class PacedReads<M, R extends Read> {
     if (now < this.earliestMs) return;
     this.earliestMs = Number.POSITIVE_INFINITY;
     for (const kind of ['query', 'state'] as const) {
-      const left = this.waiting[kind].splice(0).filter(([read]) => this.isWanted(read, now));
+      const left = this.waiting[kind].splice(0).filter((ready) => this.isWanted(ready, now));
       for (const [{ deadlineMs }] of left) this.earliestMs = Math.min(this.earliestMs, deadlineMs);
       this.waiting[kind] = left.concat(this.waiting[kind]);
     }
   }
 
-  private isWanted(read: R, now: number): boolean {
-    if (now < read.deadlineMs && read.consumer?.isGone !== true) return true;
+  private isWanted([read, , dueMs]: Ready<R>, now: number): boolean {
+    if (now < read.deadlineMs && !this.lateness.isLate(dueMs, now) && read.consumer?.isGone !== true) return true;
     this.member.counters.timedOut += 1;
-    const text = 'the deadline passed behind other reads. Send fewer or cheaper ones.';
+    const text = 'the read waited too long behind others, and was dropped. Send fewer or cheaper ones.';
     this.reader.fail(read, this.member.error('E_TIMEOUT', text, 'not-applied'));
     return false;
   }
@@ -131,7 +146,7 @@ export class PacedReads<M, R extends Read> {
     try {
       this.reader.run(read, method);
     } finally {
-      this.end();
+      this.lateness.took(this.end() - this.claim.startMs);
     }
     return true;
   }
@@ -140,7 +155,7 @@ export class PacedReads<M, R extends Read> {
     const { member, claim } = this;
     if (member.now() < this.stateDueMs || !this.begin()) return false;
     try {
-      for (const ready of reads) if (this.isWanted(ready[0], Number.NEGATIVE_INFINITY)) this.reader.run(...ready);
+      for (const ready of reads) if (this.isWanted(ready, Number.NEGATIVE_INFINITY)) this.reader.run(ready[0], ready[1]);
     } finally {
       const durationMs = this.end() - claim.startMs;
       if (durationMs >= member.options.limits.sliceMs)

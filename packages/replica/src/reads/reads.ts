@@ -29,6 +29,10 @@ interface Readiness<M> {
 export interface Query {
   readonly request: Uint8Array;
   readonly deadlineMs: number;
+  /** The caller gives up this long before the deadline. Default: 0. */
+  readonly slackMs?: number | undefined;
+  /** True if a backlog must not drop the read before its deadline. */
+  readonly urgent?: boolean;
   readonly receiver: Receiver;
   readonly token: number;
   /** Receives a streamed response. If absent, the response is buffered and passed to `receiver` as a whole. */
@@ -108,6 +112,11 @@ export class Reads<M> {
   /** The number of reads that are waiting, or whose response is still being streamed. */
   get pending(): number {
     return this.unserved + this.streamed.open.size + (this.paced?.size ?? 0);
+  }
+
+  /** True while queries have been left for a later turn. */
+  get hasBacklog(): boolean {
+    return this.paced?.hasBacklog === true;
   }
 
   /** The applied index, which is reported to clients with their replies. */

@@ -1,3 +1,15 @@
+// The time budget keeps users' code from starving a member's own work.
+//
+// Mutations, commands, queries and callbacks run on the member's event loop. If they all ran as they arrive, a burst would delay heartbeats
+// until the leader is replaced. So each queue of such work holds a `Claim`, and runs calls only between its `begin` and `end`. With little
+// work, `begin` always succeeds. Once a kind of work has used its slice, `begin` refuses, the event loop gets its turn, and the budget wakes
+// the claim in a later round.
+//
+// Two things follow. Between two long calls, the member always sends what is due. And kinds with a backlog get equal time, whatever the
+// durations of their calls, because an overrun is a debt that later rounds pay.
+//
+// The budget only divides time. What a queue drops while it waits is decided by `Lateness`, and `CallTimes` names the slow functions.
+
 import type { Host } from '@quorate/interface';
 
 /** The kinds of work that run users' code. While several kinds have a backlog, each gets the same share of the time. */

@@ -123,7 +123,7 @@ export class RenewalBatcher {
         else repeatIn(minBatchIntervalMs);
       };
       repeatIn(settings.electionTimeoutMs);
-      replica.submit(renewCommand(ids), deadlineMs, done, true);
+      replica.submit(renewCommand(ids), deadlineMs, done, true, 'first');
     };
     attempt();
   }

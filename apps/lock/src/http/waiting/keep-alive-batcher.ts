@@ -46,7 +46,7 @@ export class KeepAliveBatcher {
     const command = hasKeys ? sessionKeyCommands.keepAlive(calls.map(presentedKey)) : lockCommands.keepAlive(sessions);
     const done: Done = (error, bytes) => answer(this.api, calls, { hasKeys, error, bytes });
     // Renewals bypass load shedding, so that no client loses a lock because others overload the member.
-    replica.submit(command, this.api.deadlineMs, done, true);
+    replica.submit(command, this.api.deadlineMs, done, true, 'first');
   };
 }
 

@@ -82,9 +82,9 @@ export class MemberServer {
       warn: (text) => this.warned(text),
       host: { ...host, at: (deadlineMs, run) => host.at(deadlineMs, () => this.tick(run)) },
       replica: {
-        submit: (command, deadlineMs, done, urgent) => {
+        submit: (command, deadlineMs, done, ...rank) => {
           this.countCopy(command);
-          replica.submit(command, deadlineMs, this.timed(done), urgent);
+          replica.submit(command, deadlineMs, this.timed(done), ...rank);
         },
         query: (request, level, deadlineMs, done) => replica.query(request, level, deadlineMs, this.timed(done)),
         takesMore: () => replica.takesMore() || this.overloaded(),

@@ -1,5 +1,5 @@
 import { type Application, type ApplicationContext, applicationKey, type CallKind } from '@quorate/replica/internal';
-import { storedReply } from '../answers.ts';
+import { encodeAnswer, storedReply } from '../answers.ts';
 import type { CurrentState } from '../current-state.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { CommandChecks } from './command-checks.ts';
@@ -42,6 +42,7 @@ export function plainDeploys<State extends object>(
     patches,
     shape: current.shape,
     storedReply,
+    refusalReply: ({ code, text }) => encodeAnswer({ error: text, refusal: { code } }),
     commandTypes: checks.types && [...checks.types],
     callTypes: [...(checks.types ?? []), ...Object.keys(definition.queries ?? {})],
     needsLog: () => rules.isInDoubt,
