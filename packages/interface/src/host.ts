@@ -10,6 +10,11 @@ export interface Host {
   monotonicMs(): number;
   /** Returns wall-clock time in milliseconds since 1970. It is for display only, and nothing may depend on it. */
   wallMs(): number;
+  /**
+   * Returns the CPU time that the process has used, in milliseconds. It tells a leader under a CPU limit from one with long mutations.
+   * Default: all time in a mutation counts as its work.
+   */
+  cpuMs?(): number;
   /** Returns a uniform random number in [0, 1). */
   random(): number;
   /**

@@ -46,6 +46,7 @@ export class NodeLoop {
       },
       at: (deadlineMs, run) => timers.at(deadlineMs, run),
       crc32: host.crc32,
+      ...(host.cpuMs && { cpuMs: host.cpuMs.bind(host) }),
     };
     // The optional abilities of a host have symbols as keys.
     for (const key of Object.getOwnPropertySymbols(host)) Reflect.set(this.host, key, Reflect.get(host, key));

@@ -33,6 +33,10 @@ export function nodeHost(): NodeHost {
     ...probe,
     monotonicMs: performance.now.bind(performance),
     wallMs: () => Date.now(),
+    cpuMs() {
+      const { user, system } = process.cpuUsage();
+      return (user + system) / 1000;
+    },
     random: secureRandom,
     endOfTurn: turn,
     at: timers.at,

@@ -16,11 +16,4 @@ export class Meter {
   isYielding = false;
   /** Set on a node, which leads groups even while it does not lead the directory. It is called after each period. */
   onPeriod: (() => void) | undefined;
-
-  /** The time in users' code for clients so far. */
-  get clientsMs(): number {
-    let ms = 0;
-    for (const budget of this.budgets) ms += budget.clientsMs;
-    return ms;
-  }
 }

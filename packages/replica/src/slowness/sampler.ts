@@ -9,6 +9,8 @@ const gapSpreadMs = 200;
 const goldenRatio = 0.618_033_988_75;
 /** A node rounds its timers up to this, which must not count as lag. */
 const gridMs = 10;
+/** Calls that had the CPU for less than this share of their time were mostly paused. */
+const minCpuShare = 0.5;
 
 /** Receives the samples. Both functions are called outside a turn. */
 export interface SampleListener {
@@ -22,10 +24,10 @@ export class Sampler<M> {
   private readonly listener: SampleListener;
   private readonly lagMs = new Mean();
   private readonly ownLagMs = new Mean();
-  private clientsMs = 0;
   private timer: { cancel(): void } | undefined;
   private samples = 0;
   private period = { beganMs: 0, endMs: 0, calls: 0 };
+  private cpuMs = 0;
 
   constructor(member: Member<M>, listener: SampleListener) {
     this.member = member;
@@ -46,6 +48,7 @@ export class Sampler<M> {
 
   private arm(now: number): void {
     const dueMs = gridMs * Math.ceil((now + minGapMs + gapSpreadMs * ((++this.samples * goldenRatio) % 1)) / gridMs);
+    for (const budget of this.member.meter.budgets) budget.clientTime.restart(dueMs);
     this.timer = this.member.options.host.at(dueMs, () => this.sample(dueMs));
   }
 
@@ -53,16 +56,24 @@ export class Sampler<M> {
     const { member, period } = this;
     if (!member.alive) return;
     const now = member.now();
-    const { calls, clientsMs } = member.meter;
+    const { calls } = member.meter;
     this.lagMs.add(now - dueMs);
-    // A pause of the process inside users' code excuses only this sample. Long calls precede every late one.
-    this.ownLagMs.add(Math.max(0, now - dueMs - (clientsMs - this.clientsMs)));
-    this.clientsMs = clientsMs;
+    this.ownLagMs.add(Math.max(0, now - dueMs - this.explainedMs()));
     member.meter.wantsWrite = true;
     this.arm(now);
     if (now < period.endMs) return this.listener.sampled();
     this.period = { beganMs: now, endMs: Math.max(period.endMs, now - periodMs / 2) + periodMs, calls };
     const callsPerSecond = (1000 * (calls - period.calls)) / (now - period.beganMs);
     this.listener.periodEnded({ lagMs: this.lagMs.take() ?? 0, ownLagMs: this.ownLagMs.take() ?? 0, callsPerSecond });
+  }
+
+  /** The part of this sample's lag in which users' code ran for clients. Any other member would have that lag too. */
+  private explainedMs(): number {
+    const times = [...this.member.meter.budgets].map(({ clientTime }) => clientTime);
+    const cpuMs = this.member.options.host.cpuMs?.();
+    const cpuShare = ((cpuMs ?? Infinity) - this.cpuMs) / times.reduce((ms, { totalMs }) => ms + totalMs, 0);
+    this.cpuMs = cpuMs ?? 0;
+    // The pauses of a CPU limit fall into the calls that have used it up. Those calls then seem long, but have had little CPU time.
+    return times.reduce((ms, { overdueMs }) => ms + overdueMs, 0) * (cpuShare < minCpuShare ? cpuShare : 1);
   }
 }

@@ -11,12 +11,13 @@
 // The budget only divides time. What a queue drops while it waits is decided by `Lateness`, and `CallTimes` names the slow functions.
 
 import type { Host } from '@quorate/interface';
+import { ClientTime } from './client-time.ts';
 
 /** The kinds of work that run users' code. While several kinds have a backlog, each gets the same share of the time. */
 const kinds = ['prepare', 'apply', 'reads', 'streams', 'callbacks', 'watchers'] as const;
 export type WorkKind = (typeof kinds)[number];
 /** The kinds that a member does for its clients, and that would move with them. */
-const forClients: readonly WorkKind[] = ['prepare', 'reads', 'streams', 'watchers'];
+const forClients: ReadonlySet<WorkKind> = new Set(['prepare', 'reads', 'streams', 'watchers']);
 
 /** While work waits, a round lends as much time as the rest of the process took, up to this. Otherwise a flood of input would starve the work. */
 const maxRoundMs = 50;
@@ -26,7 +27,7 @@ const maxDebtMs = 500;
 /** The account of one kind of work. */
 interface Share {
   creditMs: number;
-  spentMs: number;
+  readonly isForClients: boolean;
   /** The claims that were refused, oldest first. */
   readonly waiting: Set<Claim>;
   /** The number of claims that have run in this round. */
@@ -43,6 +44,7 @@ interface Share {
 export class TimeBudget {
   readonly host: Pick<Host, 'monotonicMs' | 'endOfTurn'>;
   readonly sliceMs: number;
+  readonly clientTime: ClientTime = new ClientTime();
   round = 0;
   /** True while no call may begin. */
   isClosed = false;
@@ -58,17 +60,18 @@ export class TimeBudget {
     this.host = host;
     this.sliceMs = sliceMs;
     this.scheduleRound = scheduleRound;
-    this.shares = kinds.map(() => ({ creditMs: sliceMs, spentMs: 0, waiting: new Set(), runs: 0, admits: 1 }));
+    this.shares = kinds.map((kind) => ({
+      creditMs: sliceMs,
+      isForClients: forClients.has(kind),
+      waiting: new Set(),
+      runs: 0,
+      admits: 1,
+    }));
   }
 
   /** Returns a claim on the share of a kind. After a refusal, `wake` is called when the claim should be tried again. */
   claim(kind: WorkKind, wake: () => void): Claim {
     return new Claim(this, this.shares[kinds.indexOf(kind)] as Share, wake);
-  }
-
-  /** The time that work for clients has taken since the start. */
-  get clientsMs(): number {
-    return forClients.reduce((ms, kind) => ms + (this.shares[kinds.indexOf(kind)] as Share).spentMs, 0);
   }
 
   beginRound(): void {
@@ -93,7 +96,6 @@ export class TimeBudget {
   /** Only a claim calls this. */
   charge(share: Share, ms: number, isOverrun: boolean): void {
     this.isUsed = true;
-    share.spentMs += ms;
     share.creditMs = Math.max(share.creditMs - ms, -maxDebtMs);
     if (this.refusedAtMs !== undefined) this.refusedAtMs += ms;
     if (isOverrun) this.isClosed = this.hasOverrun = true;
@@ -183,6 +185,7 @@ export class Claim {
     const { budget, share } = this;
     const nowMs = budget.host.monotonicMs();
     budget.charge(share, nowMs - this.startMs, nowMs > this.untilMs + budget.sliceMs);
+    if (share.isForClients) budget.clientTime.add(this.startMs, nowMs);
     this.endMs = nowMs;
     if (hasMore && share.creditMs > 0) this.wake();
     else if (hasMore) this.wait();

@@ -54,6 +54,14 @@ describe('a slow leader is replaced', () => {
     expect(machines.moves).toHaveLength(1);
   });
 
+  test('if it is throttled while it runs mutations', async () => {
+    const { machines, members, pass } = await start(raft, { world: { callMs: { add: 5 } } });
+    machines.write([members[1]], 25);
+    machines.every(100, () => machines.boots[0].pause(75));
+    await pass(10_000);
+    expect(machines.moves).toHaveLength(1);
+  });
+
   test.each(['blocked', 'flapping', 'disk of 200 ms'] as const)('if it is %s', async (fault) => {
     const { machines, measure, pass } = await start();
     machines.slow(0, fault);
