@@ -40,6 +40,7 @@ import { CatchUp } from './reads/catch-up.ts';
 import { Reads } from './reads/reads.ts';
 import type { ResolvedOptions } from './replica-options.ts';
 import { Shutdown } from './shutdown.ts';
+import { Slowness } from './slowness/slowness.ts';
 import { DamageRepair } from './snapshots/damage-repair.ts';
 import { LearnerThrottle } from './snapshots/learner-throttle.ts';
 import { SnapshotPull } from './snapshots/snapshot-pull.ts';
@@ -69,6 +70,7 @@ export interface MemberParts<M> extends Deploys<M> {
   readonly pull: SnapshotPull<M>;
   readonly captures: StateCapture<M>;
   readonly membership: Membership<M>;
+  readonly slowness: Slowness<M> | undefined;
   readonly campaign: FirstCampaign<M>;
   readonly features: Features<M>;
   readonly versions: VersionNegotiator<M>;
@@ -96,7 +98,10 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const comparison = new StateComparison<M>(base);
   const time = new TimeRecorder<M>(base);
   const catchUp = new CatchUp<M>(base);
-  const membership = new Membership<M>({ roster: member.roster, catchUp, ...base });
+  const membershipParts = { roster: member.roster, catchUp, ...base };
+  const membership = new Membership<M>(membershipParts);
+  // The groups of a node must not be woken to measure it.
+  const slowness = member.share === undefined ? new Slowness<M>(membershipParts, membership.leadership) : undefined;
   const { cutLink } = membership.leadership;
   const commands = new CallerCommands<M>({ member, apply, proposals, tenures });
   const { clientTransport } = member.options;
@@ -120,6 +125,7 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
     : undefined;
   const all = {
     divergence,
+    slowness,
     driver,
     journalWatch,
     startup,

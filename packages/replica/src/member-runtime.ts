@@ -203,7 +203,7 @@ export class MemberRuntime<M> implements Replica {
       joining: this.parts.membership.joining.isActive,
       caughtUp: this.parts.catchUp.isDone,
       ...(member.diskHealth.isStalled && { isDiskStalled: true }),
-      ...this.parts.membership.slowness?.status(),
+      ...this.parts.slowness?.status(),
       ...(snapshots.checkpoints && { engine: snapshots.checkpoints.status() }),
       ready: member.leading,
       settled: member.leading && role?.settled === true,

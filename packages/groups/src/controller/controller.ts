@@ -11,7 +11,7 @@ import { JournalLimits } from './journal-limits.ts';
 import { Mover } from './mover.ts';
 import { PlacementTask } from './placement-task.ts';
 import type { Transfer } from './placement-task.ts';
-import { Reporter, reportOf } from './reporter.ts';
+import { Reporter } from './reporter.ts';
 import type { Report } from './reporter.ts';
 
 /**
@@ -55,7 +55,7 @@ export class Controller {
       this.silences.replace(silences, host.monotonicMs());
       reply(null);
     });
-    requests.serve<null, Report>('status', (_body, reply) => reply(reportOf(context)));
+    requests.serve<null, Report>('status', (_body, reply) => reply(this.reporter.report()));
     requests.serve<readonly Transfer[], null>('transfer', (transfers, reply) => {
       const deadlineMs = host.monotonicMs() + 2 * context.electionTimeoutMs;
       for (const [group, to] of transfers) replicas.of(group)?.replica?.moveLeader?.({ to }, deadlineMs, () => {});

@@ -12,6 +12,8 @@ interface NodeState {
   readonly stuck: ReadonlyMap<MemberId, 'disk' | 'snapshot'>;
   reachable: readonly NodeId[];
   awake?: ReadonlySet<MemberId> | undefined;
+  successors?: ReadonlyMap<MemberId, readonly NodeId[]>;
+  lent?: ReadonlySet<MemberId>;
 }
 
 /** What the nodes have reported, combined with the directory's records into the placer's view. */
@@ -19,7 +21,7 @@ export class Observations {
   private readonly states = new Map<NodeId, NodeState>();
 
   /** Returns false if the report is about changes to one that is not known here. */
-  take(node: NodeId, { isFull, leaders, failed, others, stuck, reachable, awake }: Report): boolean {
+  take(node: NodeId, { isFull, leaders, failed, others, stuck, reachable, awake, successors, lent }: Report): boolean {
     const state: NodeState | undefined = isFull
       ? { leaders: new Map<MemberId, number>(), failed: new Set<MemberId>(), stuck: new Map(stuck), reachable }
       : this.states.get(node);
@@ -30,6 +32,8 @@ export class Observations {
     for (const [member, bytes] of leaders) state.leaders.set(member, bytes);
     state.reachable = reachable;
     state.awake = awake && new Set(awake);
+    state.successors = new Map(successors);
+    state.lent = new Set(lent);
     this.states.set(node, state);
     return true;
   }
@@ -76,7 +80,21 @@ export class Observations {
     });
     const bytes = leader && this.states.get(leader.node)?.leaders.get(leader.member);
     const isIdle = leader && this.states.get(leader.node)?.awake?.has(leader.member) === false;
-    return { id, machine, placement, space: partition?.space, replicas: placed, leader: leader?.node, bytes, isPinned, isIdle };
+    const successors = leader && this.states.get(leader.node)?.successors?.get(leader.member);
+    const lender = replicas.find(({ node, member }) => this.states.get(node)?.lent?.has(member) === true)?.node;
+    return {
+      id,
+      machine,
+      placement,
+      space: partition?.space,
+      replicas: placed,
+      leader: leader?.node,
+      bytes,
+      isPinned,
+      isIdle,
+      successors,
+      lender,
+    };
   }
 }
 

@@ -5,9 +5,10 @@ import type { ControlContext } from '../node/control-context.ts';
 import { outlineOf } from '../replicas/hosted-replica.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 import { Alarm } from './alarm.ts';
+import { LentLeaders, type SlownessReport } from './lent-leaders.ts';
 
 /** What a node knows about its replicas and its connections. Reports are not replicated, and safety never depends on them. */
-export interface Report {
+export interface Report extends SlownessReport {
   /** True if the report replaces all earlier ones. Otherwise it is about the replicas that have changed since the last one. */
   readonly isFull: boolean;
   /** The replicas that lead, each with the size of its snapshot in bytes. */
@@ -19,15 +20,13 @@ export interface Report {
   readonly stuck?: readonly (readonly [MemberId, 'disk' | 'snapshot'])[];
   /** All nodes that the sender is connected to. */
   readonly reachable: readonly NodeId[];
-  /** Present while the node is slow and gives up its leaderships: all its replicas that lead a group that is not quiescent. */
-  readonly awake?: readonly MemberId[];
   /** Present in the last report of a node that is shutting down, which must not be given its leaderships back. */
   readonly isStopping?: true;
 }
 
 /** Returns this node's report about some of its replicas, or a full one. */
 export function reportOf(context: ControlContext, changed?: Iterable<HostedReplica>): Report {
-  const { replicas, directoryReplica, network, meter } = context;
+  const { replicas, directoryReplica, network } = context;
   const hosted = [...(changed ?? replicas.all())];
   const members = (test: (one: HostedReplica) => boolean): MemberId[] => hosted.filter(test).map(({ member }) => member);
   const stuck = changed === undefined ? hosted.flatMap(stuckEntry) : [];
@@ -38,7 +37,6 @@ export function reportOf(context: ControlContext, changed?: Iterable<HostedRepli
     failed: members(({ state }) => state === 'failed'),
     others: changed === undefined ? [] : members((one) => !leads(one) && one.state !== 'failed'),
     reachable: outlineOf(directoryReplica).config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
-    ...(meter.isYielding && { awake: [...replicas.all()].filter(leadsAwake).map(({ member }) => member) }),
   };
 }
 
@@ -53,23 +51,20 @@ function leads({ isLeader, state }: HostedReplica): boolean {
   return isLeader && state === 'running';
 }
 
-function leadsAwake(hosted: HostedReplica): boolean {
-  return leads(hosted) && hosted.replica?.status().core?.quiescent !== true;
-}
-
 /** Keeps the directory's leader informed. It sends a full report to each new leader, and from then on only changes. */
 export class Reporter {
   private readonly context: ControlContext;
   private readonly alarm: Alarm;
+  private readonly lent: LentLeaders;
   private readonly changed = new Set<HostedReplica>();
   private leader: { readonly node: NodeId; readonly epoch: Epoch } | undefined;
   private needsFull = true;
   private hasNews = false;
   private isSending = false;
-  private wasYielding = false;
 
   constructor(context: ControlContext) {
     this.context = context;
+    this.lent = new LentLeaders(context);
     this.alarm = new Alarm(context.host, () => this.send());
   }
 
@@ -90,11 +85,13 @@ export class Reporter {
     this.wake();
   }
 
-  /** A slow node reports after each period of its meter, because groups may have woken. */
   onPeriod(): void {
-    const { isYielding } = this.context.meter;
-    if (isYielding || this.wasYielding) this.wake();
-    this.wasYielding = isYielding;
+    if (this.lent.endPeriod()) this.wake();
+  }
+
+  /** Like `reportOf`, with what the placer must know of this node's slowness. */
+  report(changed?: Iterable<HostedReplica>): Report {
+    return { ...reportOf(this.context, changed), ...this.lent.report() };
   }
 
   stop(): void {
@@ -120,7 +117,7 @@ export class Reporter {
     const { requests, network, host, self, electionTimeoutMs } = this.context;
     const node = this.leader?.node;
     if (node === undefined || this.isSending || (node !== self && !network.isUp(node))) return;
-    const report = reportOf(this.context, this.needsFull ? undefined : this.changed);
+    const report = this.report(this.needsFull ? undefined : this.changed);
     this.changed.clear();
     this.needsFull = this.hasNews = false;
     this.isSending = true;

@@ -36,6 +36,8 @@ export class HostedReplica {
   isLeader = false;
   /** The node of the group's leader, as far as this replica knows. */
   leaderNode: NodeId | undefined;
+  /** The node that led before this one, if this one leads. */
+  formerLeaderNode: NodeId | undefined;
   /** True if the replica is a voter, and the membership change in progress, if any, leaves it one. */
   staysVoter = false;
   /** True until `start` or `stop` is called. */
@@ -195,6 +197,7 @@ export class HostedReplica {
     const info = (id: MemberId | undefined) => config.members.find((member) => member.id === id);
     this.isLeader = role?.role === 'leader';
     this.leaderNode = parseReplicaUrl(info(role?.leader)?.peerUrls[0])?.node;
+    if (!this.isLeader) this.formerLeaderNode = this.leaderNode ?? this.formerLeaderNode;
     this.staysVoter = config.voters.includes(this.member) && info(this.member)?.becomes === undefined;
   }
 }

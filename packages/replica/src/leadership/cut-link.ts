@@ -1,9 +1,6 @@
 import type { MemberId } from '@quorate/interface';
-import { hasFixedLeader } from '@quorate/interface/internal';
-import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import type { Leadership } from './leadership.ts';
-import { preferredNames, rankIn } from './preference.ts';
 
 /** After this many election timeouts without a link to a leader, waiting for an election no longer helps a native client. */
 const cutOffTimeouts = 2;
@@ -57,21 +54,9 @@ export class CutLink<M> {
   /** Handles the request of a member that cannot reach the leader. */
   takeOver(): void {
     const { member, roster } = this.parts;
-    const { options } = member;
-    const { config } = roster;
-    const [leader, now] = [member.role?.leader, member.now()];
-    if (leader === undefined || leader === options.self || now < this.nextTakeoverMs) return;
-    if (hasFixedLeader(member.protocols.core)) return;
-    if (!config.voters.includes(options.self) || !config.members.every(({ id }) => this.reaches(id))) return;
-    // A preferred leader would get its leadership back, again and again.
-    const names = preferredNames(options);
-    if (rankIn(names, memberName(config, leader)) < rankIn(names, options.name)) return;
-    this.nextTakeoverMs = now + this.takeoverMs / 2;
-    const isCanceled = (): boolean => ![leader, options.self, undefined].includes(member.role?.leader);
-    this.leadership.begin({ to: options.self, isCanceled }, now + 4 * this.timeoutMs, (error) => {
-      const what = `leadership from ${memberName(config, leader)}, which another member cannot reach`;
-      member.log('warn', error === undefined ? `took over ${what}` : `could not take over ${what}: ${error.message}`);
-    });
+    const now = member.now();
+    if (now < this.nextTakeoverMs || !roster.config.members.every(({ id }) => this.reaches(id))) return;
+    if (this.leadership.takeOver('which another member cannot reach', now)) this.nextTakeoverMs = now + this.takeoverMs / 2;
   }
 
   private readonly reaches = (id: MemberId): boolean =>

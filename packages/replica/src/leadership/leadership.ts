@@ -6,10 +6,10 @@ import type { MembershipParts } from '../membership/membership-parts.ts';
 import type { Refusal } from '../membership/plan-change.ts';
 import type { LeaderMove, LeaderMoved } from '../replica.ts';
 import { CutLink } from './cut-link.ts';
-import { preferredNames } from './preference.ts';
+import { preferredNames, rankOf } from './preference.ts';
 import { PreferredLeader } from './preferred-leader.ts';
 import { TransferCall } from './transfer-call.ts';
-import { TransferLeader } from './transfer-leader.ts';
+import { type Choice, TransferLeader } from './transfer-leader.ts';
 
 const maxCalls = 1024;
 
@@ -24,7 +24,7 @@ export class Leadership<M> {
   private readonly preferred: readonly PreferredLeader<M>[];
   private calls: TransferCall[] = [];
   /** A request of this member to leave its role, which lasts until a transfer has begun. */
-  private handover: { readonly untilMs: number; readonly anyFromMs: number; readonly onBegun: () => void } | undefined;
+  private handover: (Choice & { readonly untilMs: number; readonly anyFromMs: number; readonly onBegun: () => void }) | undefined;
   private isConfirming = false;
   private lastToken = 0;
 
@@ -36,7 +36,7 @@ export class Leadership<M> {
     this.wake = wake;
     this.transfers = new TransferLeader(parts, leader);
     this.cutLink = new CutLink(parts, this);
-    this.preferred = preferredNames(parts.member.options).map((name) => new PreferredLeader(parts, name, leader, this.transfers));
+    this.preferred = preferredNames(parts.member.options).map((name) => new PreferredLeader(parts, name, this.transfers));
   }
 
   begin(move: LeaderMove, deadlineMs: number, done: LeaderMoved): void {
@@ -59,11 +59,28 @@ export class Leadership<M> {
    * Lets a leader that may never settle transfer its role to any fit voter. It gives up if none is found soon. With `isLate`, the voter
    * that has applied the most will do after an election timeout, because behind a late link none ever seems to have caught up.
    */
-  handOver(onBegun: () => void, isLate = false): void {
+  handOver(onBegun: () => void, { isLate = false, ...choice }: Choice & { isLate?: boolean } = {}): void {
     const now = this.parts.member.now();
     const anyFromMs = Math.min(this.handover?.anyFromMs ?? Infinity, isLate ? now + this.transfers.timeoutMs : Infinity);
-    this.handover = { untilMs: now + this.refusalRetryMs, anyFromMs, onBegun };
+    this.handover = { untilMs: now + this.refusalRetryMs, anyFromMs, onBegun, ...choice };
     this.wake();
+  }
+
+  /** Asks the leader to make this member its successor, and logs the outcome. Returns false if this member may not take over. */
+  takeOver(why: string, now: number): boolean {
+    const { member, roster } = this.parts;
+    const { options, leader } = member;
+    const { config } = roster;
+    if (leader === undefined || leader === options.self || !config.voters.includes(options.self)) return false;
+    // A preferred leader would get its leadership back, again and again.
+    if (hasFixedLeader(member.protocols.core) || rankOf(options, config, leader) < rankOf(options, config, options.self))
+      return false;
+    const isCanceled = (): boolean => ![leader, options.self, undefined].includes(member.role?.leader);
+    this.begin({ to: options.self, isCanceled }, now + 4 * this.transfers.timeoutMs, (error) => {
+      const what = `leadership from ${memberName(config, leader)}, ${why}`;
+      member.log('warn', error === undefined ? `took over ${what}` : `could not take over ${what}: ${error.message}`);
+    });
+    return true;
   }
 
   /** Handles a peer's request for a transfer, or the leader's refusal of one. */
@@ -80,6 +97,7 @@ export class Leadership<M> {
   proceed(now: number): number {
     const { member, roster } = this.parts;
     const leader = member.role?.leader;
+    this.transfers.history.observe(leader, now);
     for (const call of this.calls) {
       call.expire(now);
       if (call.confirmedLeader !== leader) call.confirmedLeader = undefined;
@@ -100,7 +118,8 @@ export class Leadership<M> {
     const { handover } = this;
     if (handover === undefined) return false;
     const isWanted = now < handover.untilMs && this.parts.member.state === 'running';
-    if (isWanted && this.transfers.startUnsettled(0, now, now >= handover.anyFromMs) !== undefined) return true;
+    if (isWanted && this.transfers.startUnsettled(0, now, { ...handover, takesAny: now >= handover.anyFromMs }) !== undefined)
+      return true;
     this.handover = undefined;
     if (isWanted) handover.onBegun();
     return false;

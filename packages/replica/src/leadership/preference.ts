@@ -1,4 +1,5 @@
-import type { Presence } from '@quorate/interface';
+import type { Config, MemberId, Presence } from '@quorate/interface';
+import { memberName } from '../membership/member-name.ts';
 
 /** The options of a replica that decide whom it prefers as the leader. */
 export interface Preference {
@@ -16,6 +17,11 @@ export function preferredNames({ preferredLeader, preferredLeaders }: Preference
 export function rankIn(names: readonly string[] | undefined, name: string): number {
   const position = names?.indexOf(name) ?? -1;
   return position < 0 ? Number.MAX_SAFE_INTEGER : position;
+}
+
+/** Returns the position of a member among the preferred leaders. */
+export function rankOf(options: Preference, config: Config, id: MemberId): number {
+  return rankIn(preferredNames(options), memberName(config, id));
 }
 
 /** Returns what a member tells its peers about its preference, or undefined if it has none. */

@@ -18,6 +18,9 @@ export function targetProblem(config: Config, id: MemberId): Refusal | undefined
     : { code: 'E_USAGE', text: `${name} is a learner, which cannot lead. Promote it first, or choose a voter.` };
 }
 
+/** Round trips that differ by less than this are noise. */
+const distanceStepMs = 10;
+
 /** Consecutive calls of `choose`. Only replies to `round` or a later poll count, because a member may have frozen since an earlier one. */
 interface Search {
   readonly role: RoleChange | undefined;
@@ -38,21 +41,29 @@ export class Successors<M> {
   }
 
   /** The other voters that have a link, and that the configuration lets lead. */
-  candidates(): readonly MemberId[] {
+  candidates(among?: readonly MemberId[]): readonly MemberId[] {
     const { roster, links } = this.parts;
-    return roster.config.voters.filter((id) => links.linkOf(id) !== undefined && targetProblem(roster.config, id) === undefined);
+    return (among ?? roster.config.voters).filter(
+      (id) => links.linkOf(id) !== undefined && targetProblem(roster.config, id) === undefined,
+    );
   }
 
   /**
    * Polls the voters, and returns the best one that can take over now. It must be called again until it returns one. Those in `failed`
-   * come last, in that order, and slow ones just before. A better one is awaited for half an election timeout, because it may only be further away.
+   * come last, in that order, and slow ones just before. A better one is awaited for half an election timeout, because it may only be
+   * further away. Of equally good ones the nearest is taken, because the callers are probably near this leader.
    */
-  choose(now: number, failed: readonly MemberId[] = []): MemberId | undefined {
+  choose(now: number, failed: readonly MemberId[] = [], among?: readonly MemberId[]): MemberId | undefined {
     const { poll } = this;
     const { round, beganMs } = this.searchAt(now);
     const compare = (a: MemberId, b: MemberId): number =>
-      failed.indexOf(a) - failed.indexOf(b) || Number(this.avoids(a)) - Number(this.avoids(b)) || this.rank(a) - this.rank(b);
-    const sorted = this.candidates().toSorted((a, b) => compare(a, b) || poll.appliedBy(b) - poll.appliedBy(a));
+      failed.lastIndexOf(a) - failed.lastIndexOf(b) ||
+      Number(this.avoids(a)) - Number(this.avoids(b)) ||
+      this.rank(a) - this.rank(b);
+    const distance = (id: MemberId): number => Math.floor(poll.roundTripMs(id) / distanceStepMs);
+    const sorted = this.candidates(among).toSorted(
+      (a, b) => compare(a, b) || distance(a) - distance(b) || poll.appliedBy(b) - poll.appliedBy(a),
+    );
     const best = sorted.find(
       (id) => this.problemOf(id, now) === undefined && (poll.hasAnswered(id, round) || !this.answersPolls(id)),
     );
@@ -68,9 +79,9 @@ export class Successors<M> {
   }
 
   /** For a leader that must leave although no voter is fit: the one that has applied the most, if any answers and reaches a quorum. */
-  lastResort(): MemberId | undefined {
+  lastResort(among?: readonly MemberId[]): MemberId | undefined {
     const { poll } = this;
-    return this.candidates()
+    return this.candidates(among)
       .filter((id) => poll.isAlive(id) && !poll.lacksQuorum(id))
       .toSorted((a, b) => Number(this.avoids(a)) - Number(this.avoids(b)) || poll.appliedBy(b) - poll.appliedBy(a))[0];
   }

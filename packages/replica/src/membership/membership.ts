@@ -5,9 +5,6 @@ import { Leadership } from '../leadership/leadership.ts';
 import { memberName } from './member-name.ts';
 import { MemberStop } from '../member-stop.ts';
 import { PeerSurvey } from '../peers/peer-survey.ts';
-import { probeRound } from '../slowness/probe-round.ts';
-import { SlowLeader } from '../slowness/slow-leader.ts';
-import { Slowness } from '../slowness/slowness.ts';
 import { decodeVitals, encodeVitals } from '../slowness/vitals.ts';
 import { ChangeCall } from './change-call.ts';
 import { ChangeLeader } from './change-leader.ts';
@@ -38,8 +35,6 @@ export class Membership<M> {
   controlDeadlineMs: number = Number.POSITIVE_INFINITY;
   readonly leadership: Leadership<M>;
   readonly survey: PeerSurvey<M>;
-  /** Undefined in the groups of a node, which must not be woken for it. */
-  readonly slowness: Slowness<M> | undefined;
   readonly pending: PendingChanges<M>;
   readonly joining: Readonly<Joining<M>>;
   private readonly parts: MembershipParts<M>;
@@ -62,8 +57,6 @@ export class Membership<M> {
     this.joining = new Joining(parts, this.leader.poll);
     this.leadership = new Leadership(parts, this.leader, () => this.wake());
     this.survey = new PeerSurvey(parts, this.leader.poll, () => this.wake());
-    const isGroup = parts.member.share !== undefined;
-    this.slowness = isGroup ? undefined : new Slowness(parts, new SlowLeader(parts, this.leader, this.leadership));
   }
 
   /** Returns a sentence on what this member waits for while it joins. */
@@ -166,7 +159,6 @@ export class Membership<M> {
       links.sendRuntime(link, 'control', this.leader.poll.answer(peer, round), payload);
     } else if (message.kind === 'change-refused') this.refused(message.token, message);
     else if (message.kind === 'transfer-asked' || message.kind === 'transfer-refused') this.leadership.take(link, message);
-    else if (message.kind === 'progress' && message.round === probeRound) this.slowness?.probes.receive(peer, decodeVitals(raw));
     else if (message.kind === 'progress') {
       this.leader.poll.receive(peer, message, decodeVitals(raw)?.verdict !== undefined);
       this.survey.receive(peer, message);
@@ -279,10 +271,6 @@ export class Membership<M> {
       this.calls
         .find(({ open }) => open.delete(token))
         ?.refused(refusal, this.parts.member.now(), this.leader.poll.refusalRetryMs);
-  }
-
-  stop(): void {
-    this.slowness?.stop();
   }
 
   giveUpAll(): void {

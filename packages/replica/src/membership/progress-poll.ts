@@ -20,7 +20,7 @@ export class ProgressPoll<M> {
   private round = 0;
   /** The latest rounds, with this member's applied and last index when each began. */
   private rounds: { readonly round: number; readonly applied: Index; readonly last: Index; readonly atMs: number }[] = [];
-  private readonly answers = new Map<MemberId, Progress & { readonly isSlow: boolean }>();
+  private readonly answers = new Map<MemberId, Progress & { readonly isSlow: boolean; readonly roundTripMs: number }>();
 
   constructor(parts: MembershipParts<M>) {
     this.parts = parts;
@@ -94,7 +94,14 @@ export class ProgressPoll<M> {
   }
 
   receive(peer: MemberId, answer: Progress, isSlow = false): void {
-    if (answer.round <= this.round) this.answers.set(peer, { ...answer, isSlow });
+    const askedMs = this.rounds.find(({ round }) => round === answer.round)?.atMs;
+    const roundTripMs = askedMs === undefined ? this.roundTripMs(peer) : this.parts.member.now() - askedMs;
+    if (answer.round <= this.round) this.answers.set(peer, { ...answer, isSlow, roundTripMs });
+  }
+
+  /** How long the member's latest reply took. Without one, it counts as the furthest. */
+  roundTripMs(id: MemberId): number {
+    return this.answers.get(id)?.roundTripMs ?? this.timeoutMs;
   }
 
   /** Returns the member's applied index, or 0 if it has not replied recently. */

@@ -14,6 +14,9 @@ import type { FirstCampaign } from '../leadership/first-campaign.ts';
 import type { Member } from '../member.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { Reads } from '../reads/reads.ts';
+import { isProbe } from '../slowness/probe-round.ts';
+import type { Slowness } from '../slowness/slowness.ts';
+import { decodeVitals } from '../slowness/vitals.ts';
 import type { SnapshotPull } from '../snapshots/snapshot-pull.ts';
 import type { SnapshotServe } from '../snapshots/snapshot-serve.ts';
 import type { TimeRecorder } from '../time/time-recorder.ts';
@@ -36,7 +39,8 @@ interface MessageParts<M> {
   readonly comparison: Uses<StateComparison<M>, 'receive'>;
   readonly time: Uses<TimeRecorder<M>, 'tell' | 'request' | 'receive'>;
   readonly versions: Uses<VersionNegotiator<M>, 'linkUp'>;
-  readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'slowness' | 'take'>;
+  readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'take'>;
+  readonly slowness: Uses<Slowness<M>, 'linkUp' | 'probes'> | undefined;
   readonly trials: Uses<UpgradeTrials<M>, 'receive' | 'cancel'> | undefined;
   readonly campaign: FirstCampaign<M>;
   readonly divergence: Uses<Divergence<M>, 'receive'> | undefined;
@@ -60,7 +64,7 @@ export class PeerMessages<M> implements LinkListener {
     eras?.announce(peer);
     membership.announceMembers(peer);
     membership.silences.forget(peer);
-    membership.slowness?.linkUp(peer);
+    this.parts.slowness?.linkUp(peer);
     pull.linkUp();
     campaign.beginIfLinked();
   }
@@ -124,10 +128,13 @@ export class PeerMessages<M> implements LinkListener {
       case 'change-asked':
       case 'change-refused':
       case 'progress-asked':
-      case 'progress':
       case 'transfer-asked':
       case 'transfer-refused':
         return membership.take({ link, peer }, message, raw);
+      case 'progress':
+        if (!isProbe(message)) return membership.take({ link, peer }, message, raw);
+        this.parts.slowness?.probes.receive(peer, decodeVitals(raw));
+        return true;
       case 'era':
         return eras?.take(peer, raw) === true;
       case 'snapshot-chunk':

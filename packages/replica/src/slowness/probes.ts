@@ -1,19 +1,26 @@
 import type { LinkId, MemberId } from '@quorate/interface';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import { saturatedAt } from '../peers/pacing.ts';
+import type { Known } from './outlook.ts';
 import { probeRound } from './probe-round.ts';
 import { lowerMedian, Mean } from './statistics.ts';
-import type { decodeVitals, Vitals } from './vitals.ts';
+import type { decodeVitals } from './vitals.ts';
 
 /** A peer that has not answered for this long is silent rather than slow, and what it said last is void. */
 const silentMs = 3000;
 /** A longer round trip becomes the usual one in about a day of periods, because a route may have changed for good. */
 const driftPerPeriod = 1 / 86_400;
 
+/** A peer's latest answer. */
+interface Heard extends Known {
+  readonly offsetMs: number | undefined;
+  readonly atMs: number;
+}
+
 interface Peer {
   /** The unanswered probe. There is at most one, so probes cannot pile up. */
   asked: { readonly link: LinkId; readonly atMs: number } | undefined;
-  heard: { readonly vitals: Vitals | undefined; readonly offsetMs: number | undefined; readonly atMs: number } | undefined;
+  heard: Heard | undefined;
   readonly roundTripMs: Mean;
   usualMs: number;
 }
@@ -59,7 +66,7 @@ export class Probes<M> {
     // The peer read its clock at some moment of the round trip, so this is the smallest offset that is possible.
     const aheadMs = vitals && vitals.wallMs - member.options.host.wallMs();
     const offsetMs = aheadMs === undefined ? undefined : Math.max(aheadMs, Math.min(0, aheadMs + ms));
-    peer.heard = { vitals, offsetMs, atMs: now };
+    peer.heard = { vitals, offsetMs, distanceMs: Math.min(ms, peer.usualMs), atMs: now };
   }
 
   /** Returns the round trip of the period that has ended, or undefined if no voter has answered. */
@@ -87,7 +94,7 @@ export class Probes<M> {
   }
 
   /** The peers that have answered lately. Those of older releases have no vitals. */
-  heard(now: number): ReadonlyMap<MemberId, NonNullable<Peer['heard']>> {
+  heard(now: number): ReadonlyMap<MemberId, Heard> {
     const { links } = this.parts;
     const all = [...this.peers].flatMap(([id, { heard }]) => (heard === undefined ? [] : [[id, heard] as const]));
     return new Map(all.filter(([id, { atMs }]) => now - atMs < silentMs && links.linkOf(id) !== undefined));

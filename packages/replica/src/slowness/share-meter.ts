@@ -2,10 +2,12 @@ import { invariant } from '@quorate/interface';
 import type { MemberRuntime } from '../member-runtime.ts';
 import type { Replica } from '../replica.ts';
 import { ResourcePool, type SharedResources } from '../sharing/shared-resources.ts';
+import type { Yielding } from './meter.ts';
 
 /** What a node needs to know of its own slowness. */
 export interface NodeMeter {
   readonly isYielding: boolean;
+  readonly yielding: Yielding | undefined;
   onPeriod: (() => void) | undefined;
 }
 

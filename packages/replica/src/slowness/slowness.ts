@@ -1,24 +1,43 @@
 import type { MemberId } from '@quorate/interface';
+import type { Leadership } from '../leadership/leadership.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
+import type { Known } from './outlook.ts';
 import { type LoopPeriod, OwnDelays } from './own-delays.ts';
 import { Probes } from './probes.ts';
 import { Sampler } from './sampler.ts';
-import type { SlowLeader } from './slow-leader.ts';
+import { SlowLeader } from './slow-leader.ts';
 import { SlownessLog, type SlownessStatus } from './slowness-log.ts';
 import { lowerMedian } from './statistics.ts';
-import { type Cause, causes, type Vitals } from './vitals.ts';
+import { causes, type Vitals } from './vitals.ts';
 
 /** A verdict outlasts its cause by this time, so that leadership does not follow a fault that comes and goes. */
 const holdMs = 10_000;
 /** After an unusual round trip, the voters are probed at every sample for this long, because a link may be late only part of the time. */
 const closeWatchMs = 8000;
+/** Shorter round trips are not announced, so that the vitals of a large cluster in one site stay small. */
+const minDistanceMs = 2;
 /** A wall clock is reported from this offset on, until it is back within half of it. */
 const maxOffsetMs = 1000;
 
 /**
- * Finds out whether this member is much slower than its peers, and which of them say so of themselves. Each member judges only itself, so
- * all report the same, and a member of an older release is never taken for slow. On a node, only the directory's replica has one.
+ * A leader under a CPU limit, on a bad disk or behind a late link slows down every write, and no protocol replaces it, because it still
+ * sends heartbeats. This folder finds such a member, and moves leadership if that makes writes faster. Safety never depends on it.
+ *
+ * Time is divided into periods of a second. In each, `Sampler` measures the lag of the event loop and has a few writes timed, and `Probes`
+ * measures the round trips. Peers answer a probe with their own figures, the `Vitals`. `OwnDelays` takes out what the load explains, and
+ * this class compares the rest with the peers. Each member judges only itself and announces its verdict, so all report the same, and a
+ * member of an older release is never taken for slow.
+ *
+ * A verdict alone moves nothing. `SlowLeader` first asks `Patience` whether earlier handovers have shown that the slowness comes with the
+ * role, and then `Outlook` under which voter writes would be fastest. It hands over only if that beats staying. When the member has
+ * recovered, it asks the same question once more, and takes the leadership back if writes would now be faster here.
+ *
+ * On a node only the directory's replica has this class, so that idle groups stay asleep. The other replicas report to its `Meter`, through
+ * which the node also asks for the successors of its groups. The placer carries those moves out.
+ *
+ * The transfer itself, and the history of earlier ones, are in `leadership`. A disk that hangs or falls far behind is the subject of
+ * `disk-health`, which hands over without any of these questions. So do requested transfers, shutdowns and cut links.
  */
 export class Slowness<M> {
   readonly probes: Probes<M>;
@@ -30,11 +49,11 @@ export class Slowness<M> {
   private slowUntilMs = 0;
   private watchUntilMs = 0;
 
-  constructor(parts: MembershipParts<M>, leader: SlowLeader<M>) {
+  constructor(parts: MembershipParts<M>, leadership: Leadership<M>) {
     const { member, roster } = parts;
     this.parts = parts;
-    this.leader = leader;
     this.probes = new Probes(parts);
+    this.leader = new SlowLeader(parts, leadership, this.own);
     this.log = new SlownessLog(member);
     this.sampler = new Sampler(member, {
       sampled: () => {
@@ -73,14 +92,23 @@ export class Slowness<M> {
     peers.delete(member.options.self);
     const linkedVoters = roster.config.voters.filter((id) => id === member.options.self || links.linkOf(id) !== undefined).length;
     const found = this.judge(peers);
-    if (found !== undefined) {
-      this.slowUntilMs = now + holdMs;
-      this.react(found.cause, peers, linkedVoters, now);
-    }
+    if (found !== undefined) this.slowUntilMs = now + holdMs;
     const verdict = found ?? (now < this.slowUntilMs ? meter.vitals?.verdict : undefined);
-    if (verdict === undefined) this.leader.recovered();
-    const handovers = this.leader.limit.announced(found !== undefined, now);
-    meter.vitals = { delays: this.own.announced(), verdict, handovers, linkedVoters, clockOffsetMs: this.clockOffsetMs(now) };
+    const heard = this.probes.heard(now);
+    const distances = [...heard].flatMap(([id, { distanceMs }]) =>
+      distanceMs < minDistanceMs ? [] : [[id, distanceMs] as const],
+    );
+    const distancesMs = distances.length > 0 ? new Map(distances) : undefined;
+    const vitals = {
+      delays: this.own.announced(),
+      verdict,
+      handovers: 0,
+      linkedVoters,
+      clockOffsetMs: this.clockOffsetMs(now),
+      distancesMs,
+    };
+    this.leader.proceed(found?.cause, new Map<MemberId, Known>(heard).set(member.options.self, { distanceMs: 0, vitals }), now);
+    meter.vitals = verdict === undefined ? vitals : { ...vitals, handovers: this.leader.patience[verdict.cause].announced };
     const own = this.nameOf(member.options.self);
     this.log.update(this.status(), own, [own, ...[...peers.keys()].map(this.nameOf)]);
     meter.onPeriod?.();
@@ -98,18 +126,6 @@ export class Slowness<M> {
         return { cause, delayMs: this.own.announced()[cause], othersMs };
     }
     return undefined;
-  }
-
-  private react(cause: Cause, peers: ReadonlyMap<MemberId, Vitals>, linkedVoters: number, now: number): void {
-    const heard = this.probes.heard(now);
-    const isQuicker = (id: MemberId): boolean => {
-      const vitals = peers.get(id);
-      if (vitals === undefined) return heard.has(id);
-      // A leader that reaches fewer members would leave some without service.
-      return this.own.exceeds(cause, vitals.delays[cause]) && vitals.linkedVoters >= linkedVoters;
-    };
-    const handovers = Math.max(0, ...[...peers.values()].map((vitals) => vitals.handovers));
-    this.leader.proceed({ cause, isQuicker, handovers }, now);
   }
 
   private clockOffsetMs(now: number): number {

@@ -16,3 +16,11 @@ test('vitals keep their order on the wire, and may be followed by more', () => {
   expect(decodeVitals(encodeVitals({ ...vitals, verdict: undefined }, 7))?.verdict).toBeUndefined();
   expect(decodeVitals(bytes.subarray(1))).toBeUndefined();
 });
+
+test('distances follow the fixed fields, and may be followed by more', () => {
+  const distancesMs = new Map([[2 ** 47, 70]]);
+  const bytes = encodeVitals({ ...vitals, distancesMs }, 7);
+  expect([...new Float64Array(bytes.buffer, 80)]).toEqual([1, 2 ** 47, 70]);
+  expect(decodeVitals(Uint8Array.of(...bytes, ...bytes))?.distancesMs).toEqual(distancesMs);
+  expect(decodeVitals(bytes.subarray(0, -1))?.distancesMs).toBeUndefined();
+});

@@ -8,7 +8,7 @@ const groups = Array.from({ length: 6 }, (_, i) => `g${i}`);
 /** Each node leads two groups. One of those that n0 leads is written through n1. */
 async function start(core, options = {}) {
   const machines = new SlowMachines(core);
-  const nodes = await machines.nodes(groups, options);
+  const nodes = await machines.nodes(groups, () => options);
   const ledBy = async (node: string) =>
     (await machines.driver.run(nodes[1].listGroups())).filter(({ leader }) => leader === node).map(({ name }) => name);
   const [idle, busy] = await ledBy('n0');

@@ -31,6 +31,7 @@ export class SlowMachines {
   private readonly media;
   private readonly faults = new Map<number, Fault>();
   private readonly core;
+  private placesMs: readonly number[] = [];
 
   constructor(core, size = 3, worldOptions = {}) {
     this.core = core;
@@ -60,13 +61,13 @@ export class SlowMachines {
     return members;
   }
 
-  async nodes(groups: readonly string[], options = {}) {
+  async nodes(groups: readonly string[], optionsOf: (machine: number) => object = () => ({}), placement = {}) {
     const opening = this.names.map((_, machine) => {
       const { files, ...parts } = this.boot(machine);
-      return openNode({ ...parts, machines: { tally }, storage: fileSharedStorage(files), ...options });
+      return openNode({ ...parts, machines: { tally }, storage: fileSharedStorage(files), ...optionsOf(machine) });
     });
     const nodes = await this.driver.run(Promise.all(opening));
-    for (const name of groups) await this.driver.run(nodes[0].createGroup(name, { machine: 'tally' }));
+    for (const name of groups) await this.driver.run(nodes[0].createGroup(name, { machine: 'tally', placement }));
     await this.settle(10_000);
     return nodes;
   }
@@ -90,10 +91,24 @@ export class SlowMachines {
     this.every(700, () => this.world.partition(++turns % 2 === 1 ? cut : undefined), lasts);
   }
 
-  /** Sets the one-way delay between a machine and all others. */
+  /** Puts the machines on a line. The one-way delay between two is the difference of their places. */
+  place(placesMs: readonly number[]): void {
+    this.placesMs = placesMs;
+    for (const machine of this.names.keys()) this.distance(machine, 0);
+  }
+
+  /** Sets the one-way delay between a machine and all others, on top of that of their places. */
   distance(machine: number, ms: number): void {
     for (const other of this.names.keys())
-      if (other !== machine) this.distancesMs[machine][other] = this.distancesMs[other][machine] = ms;
+      if (other !== machine)
+        this.distancesMs[machine][other] = this.distancesMs[other][machine] =
+          ms + Math.abs((this.placesMs[machine] ?? 0) - (this.placesMs[other] ?? 0));
+  }
+
+  /** Lets time pass event by event, so that a promise is seen at the time at which it settles. */
+  async passExactly(ms: number): Promise<void> {
+    const { time } = this.world;
+    for (const endMs = time.nowMs + ms; time.step(endMs);) await new Promise((resolve) => process.nextTick(resolve));
   }
 
   every(ms: number, run: () => void, lasts = () => true): void {

@@ -20,6 +20,8 @@ interface Subject {
   readonly rule: Rule;
   readonly voters: readonly Voter[];
   readonly leader: Site | undefined;
+  /** The running voter that has lent the leader to another node. */
+  readonly lender?: Site | undefined;
 }
 
 /** The emptiest node of a region, and its count when balancing began. It rules out most moves without a look at every node. */
@@ -65,17 +67,20 @@ class Plan {
     const hasQuorum = voters.length > 0 && topology.spareVoters(voters) >= 0;
     const leaderNode = group.transferTo ?? group.leader;
     const leader = voters.find(({ site, state }) => site.id === leaderNode && state === 'up')?.site;
+    const lender = voters.find(({ site, state }) => site.id === group.lender && state === 'up')?.site;
+    // A lent leader counts for its lender. Otherwise balancing would make up for it, with moves that may go far away.
+    const owner = leader && (lender ?? leader);
     for (const { node, change } of group.machine === undefined ? [] : group.replicas) {
       const site = topology.site(node);
       if (change !== 'leaving') addLoad(site, group.space, 'replicas', 1);
-      if (change !== 'leaving' && site === leader) addLoad(site, group.space, 'leaders', 1);
+      if (change !== 'leaving' && site === owner) addLoad(site, group.space, 'leaders', 1);
       // A group without a quorum copies nothing, and must not hold up the others.
       if (change === 'joining' && hasQuorum) site.copies += copyWeight(group);
     }
     if (group.transferTo !== undefined) topology.site(group.transferTo).transfers++;
     if (!hasQuorum) return undefined;
     if (group.replicas.every(({ change }) => change === undefined))
-      return group.transferTo === undefined && group.isBackingOff !== true ? { group, rule, voters, leader } : undefined;
+      return group.transferTo === undefined && group.isBackingOff !== true ? { group, rule, voters, leader, lender } : undefined;
     const goal = group.replicas.filter(({ change }) => change !== 'leaving');
     const lost = goal.filter((replica) => topology.voterOf(replica, rule).state === 'lost');
     // A failed replica may run again after a restart. It has no link to its replacement on the same node, which then cannot hear a quorum
@@ -145,11 +150,19 @@ class Plan {
     this.steps.push({ type: 'place', group: group.id, nodes: [leader.id, ...others], leader: leader.id });
   }
 
-  /** Moves the leader away from a cut link, off a draining or slow node, or to its region. Returns false if it is where it should be. */
+  /** Moves the leader away from a cut link, off a draining or slow node, to its region, or back to its lender. Returns false if it is where it should be. */
   private returnLeader(subject: Subject): boolean {
-    const { leader } = subject;
-    const best = bestLeader(subject);
-    if (leader === undefined || best === undefined || leaderRank(subject, best) >= leaderRank(subject, leader)) return false;
+    const { leader, lender } = subject;
+    let best = bestLeader(subject);
+    if (leader === undefined || best === undefined) return false;
+    if (
+      lender !== undefined &&
+      lender !== leader &&
+      lender.node?.isSlow !== true &&
+      leaderRank(subject, lender) <= leaderRank(subject, best)
+    )
+      best = lender;
+    else if (leaderRank(subject, best) >= leaderRank(subject, leader)) return false;
     this.transfer(subject, leader, best);
     return true;
   }
@@ -184,7 +197,8 @@ class Plan {
   }
 
   private balanceLeader(subject: Subject, scope: Scope): boolean {
-    const { group, leader } = subject;
+    const { group, leader, lender } = subject;
+    if (lender !== undefined || group.isIdle === true) return false;
     const best = bestLeader(subject);
     if (leader === undefined || best === undefined || !levels(leader, best, group.space, 'leaders', scope)) return false;
     this.transfer(subject, leader, best);
@@ -206,10 +220,10 @@ class Plan {
     return true;
   }
 
-  private transfer({ group }: Subject, from: Site, to: Site): void {
+  private transfer({ group, lender }: Subject, from: Site, to: Site): void {
     if (to.transfers >= placerLimits.transfers) return;
     to.transfers++;
-    if (group.machine !== undefined) {
+    if (group.machine !== undefined && lender === undefined) {
       addLoad(from, group.space, 'leaders', -1);
       addLoad(to, group.space, 'leaders', 1);
     }
@@ -247,8 +261,15 @@ function leaderRank({ group, rule, voters }: Omit<Subject, 'leader'>, site: Site
   let cuts = 0;
   // Every node has a copy of the directory.
   for (const node of site.node?.cutFrom ?? []) if (machine === undefined || voters.some((one) => one.site.id === node)) cuts++;
-  const isSlow = site.node?.isSlow === true && !(group.isIdle === true && site.id === group.leader);
-  return 8 * cuts + (eligible.has(site) ? 0 : 4) + (isSlow ? 2 : 0) + (site.node?.region === placement.leaderRegion ? 0 : 1);
+  const isLeader = site.id === group.leader;
+  const isSlow = site.node?.isSlow === true && !(group.isIdle === true && isLeader);
+  const isPassedOver = !isLeader && group.successors?.includes(site.id) === false;
+  return (
+    8 * cuts +
+    (eligible.has(site) ? 0 : 4) +
+    (isSlow || isPassedOver ? 2 : 0) +
+    (site.node?.region === placement.leaderRegion ? 0 : 1)
+  );
 }
 
 function bestLeader(subject: Omit<Subject, 'leader'>): Site | undefined {

@@ -37,8 +37,12 @@ export interface PlacerGroup {
   /** Empty if the group has not been placed. */
   readonly replicas: readonly PlacerReplica[];
   readonly leader?: NodeId | undefined;
-  /** True if the leader is on a slow node and the group is quiescent, so that a transfer would wake it for nothing. */
+  /** True if the leader is on a slow node but stays, because the group is quiescent or would not be faster elsewhere. */
   readonly isIdle?: boolean | undefined;
+  /** The nodes that the slow node of the leader has chosen to take over. Default: any. */
+  readonly successors?: readonly NodeId[] | undefined;
+  /** The node that gave up the leader because it was slow. It gets the leader back when it no longer is. */
+  readonly lender?: NodeId | undefined;
   /** The target of a leadership transfer in progress. */
   readonly transferTo?: NodeId | undefined;
   /** True if a replacement has just failed as well. No new change begins, but one in progress may be canceled. */
