@@ -11,12 +11,17 @@ const quickLagMs = 4;
 const minCapacity = 100;
 /** The known capacity halves in about ten minutes of periods, because the kind of load may have changed. */
 const capacityDecay = 0.999;
+/** While users' code takes more than this share of the time, it runs in long rounds. Timers hardly notice them, but I/O waits for one. */
+const busyShare = 0.7;
+const roundMs = 50;
 
 export interface LoopPeriod {
   readonly lagMs: number;
   /** The part of the lag that users' code has not caused. */
   readonly ownLagMs: number;
   readonly callsPerSecond: number;
+  /** The share of the period in which users' code ran for clients. */
+  readonly clientsShare: number;
 }
 
 /** The means of one period. */
@@ -35,12 +40,12 @@ export class OwnDelays {
   /** The rate of calls up to which load does not explain a lag: about what this member has served without one, or a third of its peak. */
   private capacity = minCapacity;
 
-  add(now: number, { lagMs, ownLagMs, writeMs, roundTrip, callsPerSecond }: Period): void {
+  add(now: number, { lagMs, ownLagMs, writeMs, roundTrip, callsPerSecond, clientsShare }: Period): void {
     const shown = lagMs <= quickLagMs ? 1.25 * callsPerSecond : callsPerSecond / 3;
     this.capacity = Math.max(minCapacity, this.capacity * capacityDecay, shown);
     this.delays['event-loop'].add(now, lagMs, callsPerSecond > this.capacity ? 0 : ownLagMs);
     // A write and a round trip each wait for the event loop more than once.
-    const inLoopMs = 3 * lagMs;
+    const inLoopMs = 3 * lagMs + (clientsShare > busyShare ? roundMs : 0);
     this.delays.disk.add(now, writeMs, (writeMs ?? 0) - inLoopMs);
     this.delays.link.add(now, roundTrip?.ms, roundTrip?.isUnusual === true ? roundTrip.ms - inLoopMs : 0);
   }

@@ -26,7 +26,7 @@ export class Sampler<M> {
   private readonly ownLagMs = new Mean();
   private timer: { cancel(): void } | undefined;
   private samples = 0;
-  private period = { beganMs: 0, endMs: 0, calls: 0 };
+  private period = { beganMs: 0, endMs: 0, calls: 0, clientsMs: 0 };
   private cpuMs = 0;
 
   constructor(member: Member<M>, listener: SampleListener) {
@@ -37,7 +37,7 @@ export class Sampler<M> {
   start(): void {
     if (this.timer !== undefined) return;
     const now = this.member.now();
-    this.period = { beganMs: now, endMs: now + periodMs, calls: this.member.meter.calls };
+    this.period = { beganMs: now, endMs: now + periodMs, calls: this.member.meter.calls, clientsMs: 0 };
     this.arm(now);
   }
 
@@ -57,23 +57,34 @@ export class Sampler<M> {
     if (!member.alive) return;
     const now = member.now();
     const { calls } = member.meter;
+    const clientsMs = this.sumOf('totalMs');
+    period.clientsMs += clientsMs;
     this.lagMs.add(now - dueMs);
-    this.ownLagMs.add(Math.max(0, now - dueMs - this.explainedMs()));
+    this.ownLagMs.add(Math.max(0, now - dueMs - this.explainedMs(clientsMs)));
     member.meter.wantsWrite = true;
     this.arm(now);
     if (now < period.endMs) return this.listener.sampled();
-    this.period = { beganMs: now, endMs: Math.max(period.endMs, now - periodMs / 2) + periodMs, calls };
+    this.period = { beganMs: now, endMs: Math.max(period.endMs, now - periodMs / 2) + periodMs, calls, clientsMs: 0 };
     const callsPerSecond = (1000 * (calls - period.calls)) / (now - period.beganMs);
-    this.listener.periodEnded({ lagMs: this.lagMs.take() ?? 0, ownLagMs: this.ownLagMs.take() ?? 0, callsPerSecond });
+    const clientsShare = period.clientsMs / (now - period.beganMs);
+    this.listener.periodEnded({
+      lagMs: this.lagMs.take() ?? 0,
+      ownLagMs: this.ownLagMs.take() ?? 0,
+      callsPerSecond,
+      clientsShare,
+    });
   }
 
   /** The part of this sample's lag in which users' code ran for clients. Any other member would have that lag too. */
-  private explainedMs(): number {
-    const times = [...this.member.meter.budgets].map(({ clientTime }) => clientTime);
+  private explainedMs(clientsMs: number): number {
     const cpuMs = this.member.options.host.cpuMs?.();
-    const cpuShare = ((cpuMs ?? Infinity) - this.cpuMs) / times.reduce((ms, { totalMs }) => ms + totalMs, 0);
+    const cpuShare = ((cpuMs ?? Infinity) - this.cpuMs) / clientsMs;
     this.cpuMs = cpuMs ?? 0;
     // The pauses of a CPU limit fall into the calls that have used it up. Those calls then seem long, but have had little CPU time.
-    return times.reduce((ms, { overdueMs }) => ms + overdueMs, 0) * (cpuShare < minCpuShare ? cpuShare : 1);
+    return this.sumOf('overdueMs') * (cpuShare < minCpuShare ? cpuShare : 1);
+  }
+
+  private sumOf(figure: 'totalMs' | 'overdueMs'): number {
+    return [...this.member.meter.budgets].reduce((ms, { clientTime }) => ms + clientTime[figure], 0);
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { OwnDelays } from '../../src/slowness/own-delays.ts';
 
-const quiet = { lagMs: 0, writeMs: undefined, roundTrip: undefined, callsPerSecond: 0 };
+const quiet = { lagMs: 0, writeMs: undefined, roundTrip: undefined, callsPerSecond: 0, clientsShare: 0 };
 
 /** Each stage is a number of periods, and how they differ from a quiet one. */
 function after(...stages: [number, { lagMs?: number; [key: string]: unknown }][]): OwnDelays {

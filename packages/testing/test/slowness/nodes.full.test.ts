@@ -44,6 +44,17 @@ test('a node with keepSlowLeader keeps its groups', async () => {
   expect([machines.moves, nodes[1].status().slowMembers?.length]).toEqual([[], 1]);
 });
 
+test('a node that is overloaded with mutations blames neither its disk nor its links', async () => {
+  const machines = new SlowMachines(raft, 3, { callMs: { add: 15 } });
+  const nodes = await machines.nodes(['only']);
+  machines.write(
+    nodes.map((node) => node.group('only', { machine: 'tally' })),
+    20,
+  );
+  await machines.driver.advance(12_000);
+  expect([machines.moves, machines.log.filter((line) => line.includes('is slow'))]).toEqual([[], []]);
+});
+
 test('the moving ends if one group makes every node slow that leads it', async () => {
   const { machines, busy, pass } = await start(raft);
   const leaders = () => machines.elected.filter(({ group }) => group === busy).map(({ machine }) => machine);
