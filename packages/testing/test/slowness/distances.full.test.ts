@@ -49,6 +49,18 @@ test.each([
   expect(machines.moves.slice(1)).toEqual(moves);
 });
 
+test('a leader whose disk is far behind hands over at any distance, and returns only once', async () => {
+  const { machines, pass } = await start([0, 20, -20]);
+  for (const moves of [2, 3]) {
+    machines.slow(0, 'disk of 1800 ms');
+    await pass(8000);
+    machines.slow(0);
+    await pass(45_000);
+    expect(machines.moves).toHaveLength(moves);
+  }
+  expect(machines.log.filter((line) => line.includes('fallen behind'))).toHaveLength(2);
+});
+
 test('a requested transfer is not undone', async () => {
   const { machines, members, pass } = await start([0, 35, 35]);
   machines.slow(0, 'disk of 200 ms');

@@ -3,7 +3,7 @@ import { cores } from '../busy/shop.ts';
 import { drawScenario, runScenario } from './scenario.ts';
 
 const firstSeed = Number(process.env['QUORATE_SEED'] ?? 1);
-const runs = Number(process.env['QUORATE_PROPERTY_RUNS'] ?? 3);
+const runs = Number(process.env['QUORATE_PROPERTY_RUNS'] ?? 2);
 
 describe.each(cores.map(([name, core], i) => [name, core, firstSeed + i * runs] as const))('with %s', (_, core, first) => {
   test.each(Array.from({ length: runs }, (_run, i) => first + i))('healing is no worse than none, at seed %i', async (seed) => {

@@ -14,7 +14,7 @@ const tally = defineState({
   },
 });
 
-export type Fault = 'throttled' | 'blocked' | 'late' | 'flapping' | 'disk of 20 ms' | 'disk of 200 ms';
+export type Fault = 'throttled' | 'blocked' | 'late' | 'flapping' | `disk of ${number} ms`;
 
 /** Members or nodes n0, n1 and so on, whose machines can be made slow in virtual time. */
 export class SlowMachines {
