@@ -9,6 +9,7 @@ import { decodeCall, encodeResult } from './call-format.ts';
 import type { Operation } from './call-format.ts';
 import { CutOffReplicas } from './cut-off-replicas.ts';
 import type { Serve } from './exchange.ts';
+import { isUrgent } from './urgent-commands.ts';
 
 /** Why a replica that is cut off takes no call. It travels as `E_NOT_READY`, at which older nodes also try the next replica. */
 export const reachesNoLeader = 'its replicas reach no leader';
@@ -57,7 +58,7 @@ export class LocalCalls {
   ): (() => void) | undefined {
     const { slices, context } = this;
     if (options !== undefined) return replica?.hooks?.execute?.(bytes, deadlineMs, options, done);
-    if (operation === 'command') replica?.submit(bytes, deadlineMs, done);
+    if (operation === 'command') replica?.submit(bytes, deadlineMs, done, isUrgent(machine, bytes));
     else if (
       !(replica?.hooks && machine && holdWatch({ hooks: replica.hooks, machine, clock: context.host, slices }, bytes, done))
     )

@@ -103,6 +103,12 @@ export function encodeLogEntry({ command, forget }: LogEntry): Uint8Array {
   return out.finish();
 }
 
+/** True if an entry only helps to end a transaction, whose keys stay locked or reserved until then. The code of its kind is one byte. */
+export function endsTransaction(entry: Uint8Array): boolean {
+  const kind = kinds[entry[0] ?? 0];
+  return kind === 'ask' || kind === 'commit' || kind === 'abort' || kind === 'withdraw';
+}
+
 /** Throws if the entry is malformed or from a newer release. The bytes in the result are views of the argument. */
 export function decodeLogEntry(bytes: Uint8Array): LogEntry {
   const from = new ByteReader(bytes);

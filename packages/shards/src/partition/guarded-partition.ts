@@ -1,6 +1,7 @@
+import { isUrgentKey } from '@quorate/groups/internal';
 import type { ApplySink, MemoryUse, Stamp, StateMachine } from '@quorate/interface';
 import { tryWithLessStack } from '@quorate/member/internal';
-import { decodeLogEntry } from '../format/commands.ts';
+import { decodeLogEntry, endsTransaction } from '../format/commands.ts';
 import type { LogEntry } from '../format/commands.ts';
 import type { Key } from '../keys.ts';
 import { maxWrittenBytes, recordHeapBytes } from '../limits.ts';
@@ -20,6 +21,7 @@ export class GuardedPartition extends PartitionMachine {
 
   constructor(recordFunction: RecordFunction, triesCommands: boolean) {
     super(recordFunction);
+    Object.assign(this, { [isUrgentKey]: endsTransaction });
     if (triesCommands) this.prepare = (entry, stamp) => this.tryCommand(entry, { ordinal: 0, index: 0, ...stamp });
   }
 
