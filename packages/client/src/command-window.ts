@@ -91,6 +91,11 @@ export class CommandWindow {
     return this.#window.length;
   }
 
+  /** The time at which the oldest call in the window began, or Infinity if it is empty. */
+  get oldestStartMs(): number {
+    return this.#window.length === 0 ? Infinity : this.#window.get(0).startMs;
+  }
+
   /** The lowest number that has no reply yet. The session table may discard the results of all lower ones. */
   get lowestUnanswered(): number {
     return this.#base;

@@ -22,6 +22,8 @@ import { firstIdNumber, IdWindow, takesNoIds } from './id-window.ts';
 const sessionIdleMs = 1_800_000;
 /** The way to the cluster counts as slow if bytes move for this long without a reply. */
 const slowReplyMs = 200;
+/** A command that has waited this long, while replies arrive, is taken to be in a backlog. */
+const backlogMs = 500;
 
 /**
  * The callback-based implementation behind {@link Client}. It reacts to calls, frames and timers, and batches what it sends until
@@ -318,8 +320,10 @@ export class NativeClient {
     if (this.#closed) return;
     const { leader } = message;
     this.#movingSinceMs = undefined;
-    // On a slow link, sending everything again costs more than the detour through a follower.
-    const isInTransfer = (): boolean => this.#pending() > 0 && this.#now() < this.#slowUntilMs;
+    // On a slow link, sending everything again costs more than the detour through a follower. In a backlog, the commands that are sent
+    // again would get their replies only after all others.
+    const isInTransfer = (): boolean =>
+      (this.#pending() > 0 && this.#now() < this.#slowUntilMs) || this.#now() - this.#commands.oldestStartMs > backlogMs;
     if (stopped && this.#mayLeave()) this.#connection.turnedAway();
     else if (leader !== undefined && leader !== this.#connection.member && !isInTransfer() && this.#mayLeave())
       this.#connection.follow(leader);
