@@ -91,7 +91,7 @@ export class Proposals<M> {
       receiver: submission.receiver,
       token: submission.token,
       deadlineMs: submission.deadlineMs,
-      wantedUntilMs: backlog.exists ? backlog.lateness.dueMs(wantedUntilMs, member.now()) : wantedUntilMs,
+      wantedUntilMs: backlog.exists ? backlog.lateness.dueMs(wantedUntilMs, member.now(), this.waiters.next) : wantedUntilMs,
       flags,
       chunk: slab.chunk,
       start,

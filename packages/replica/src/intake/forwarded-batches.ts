@@ -147,7 +147,7 @@ export class ForwardedBatches<M> {
   /** True if the next command of a batch would not be answered in time. */
   private isLate({ message, count, arrivedMs }: ForwardedFrame, now: number): boolean {
     const { lateness } = this.parts.backlog;
-    return lateness.isLate(lateness.dueMs(arrivedMs + timeoutAt(message, count), arrivedMs), now);
+    return lateness.isLate(lateness.dueMs(arrivedMs + timeoutAt(message, count), arrivedMs, message.token + count), now);
   }
 
   /** Drops the oldest commands without waiting for a time slice, so that their callers learn the outcome before they give up. */

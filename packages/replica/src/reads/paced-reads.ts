@@ -37,6 +37,8 @@ export class PacedReads<M, R extends Read> {
   private readonly claim: Claim;
   private readonly lateness: Lateness;
   private readonly waiting: Record<'query' | 'state', Ready<R>[]> = { query: [], state: [] };
+  /** The number of reads that have had to wait. */
+  private queued = 0;
   private stateDueMs = Number.NEGATIVE_INFINITY;
   /** A lower bound on the deadlines of the waiting reads. */
   private earliestMs = Number.POSITIVE_INFINITY;
@@ -83,7 +85,7 @@ export class PacedReads<M, R extends Read> {
       return reader.fail(read, member.error('E_OVERLOADED', text, 'not-applied'));
     }
     const wantedUntilMs = read.urgent === true ? Number.POSITIVE_INFINITY : read.deadlineMs - (read.slackMs ?? 0);
-    waiting.push([read, method, this.lateness.dueMs(wantedUntilMs, member.now())]);
+    waiting.push([read, method, this.lateness.dueMs(wantedUntilMs, member.now(), ++this.queued)]);
     this.earliestMs = Math.min(this.earliestMs, read.deadlineMs);
     // The turn sets the timer for the deadline.
     member.schedule();

@@ -4,6 +4,13 @@ const samples = 8;
 const marginFactor = 1.5;
 /** The share of a call's time that a lasting backlog leaves for the way to and from a distant caller. */
 const travelShare = 0.25;
+/**
+ * Each call leaves up to this much more. With one cutoff for all, the first of the calls that have arrived in one turn would always be
+ * the one that runs, and callers who come later in the event loop would starve.
+ */
+const spreadShare = 0.125;
+/** The fractions of this number's multiples are spread evenly, and follow no rhythm that callers could have. */
+const goldenRatio = (1 + Math.sqrt(5)) / 2;
 
 /**
  * The rule by which a queue of commands or queries drops work: while a backlog exists, work begins only if its answer can arrive in time.
@@ -37,10 +44,11 @@ export class Lateness {
     this.marginMs = Math.min(marginFactor * (this.durationsMs.toSorted((a, b) => b - a)[1] ?? 0), this.maxMarginMs);
   }
 
-  /** Returns the time by which a call must be answered here. Its caller gives up at `deadlineMs`. */
-  dueMs(deadlineMs: number, arrivedMs: number): number {
+  /** Returns the time by which a call must be answered here. Its caller gives up at `deadlineMs`, and `number` differs from call to call. */
+  dueMs(deadlineMs: number, arrivedMs: number, number: number): number {
     const timeoutMs = deadlineMs - arrivedMs;
-    return arrivedMs - this.sinceMs > timeoutMs ? deadlineMs - travelShare * timeoutMs : deadlineMs;
+    if (arrivedMs - this.sinceMs <= timeoutMs) return deadlineMs;
+    return deadlineMs - (travelShare + spreadShare * ((number * goldenRatio) % 1)) * timeoutMs;
   }
 
   isLate(dueMs: number, now: number): boolean {

@@ -289,3 +289,25 @@ test('a client that is refused for overload sends again only as room becomes fre
   expect(refusals).toBeGreaterThan(0);
   expect(refusals).toBeLessThan(2000);
 });
+
+test("under lasting overload, a client succeeds as often as the leader's own callers", async () => {
+  await using cluster = await start({ callMs: { book: 40 } });
+  const { leader, client } = cluster.callers;
+  const [own, ofClient]: Promise<unknown>[][] = [[], []];
+  for (let i = 0; i < 1200; i++, await cluster.advance(10)) {
+    const call = (i % 4 === 3 ? client : leader).execute(book, { timeoutMs: 1000 });
+    call.catch(() => {});
+    if (i >= 400) (i % 4 === 3 ? ofClient : own)!.push(call);
+  }
+  const shares = await Promise.all([own!, ofClient!].map(async (calls) => ((await outcomes(calls))['ok'] ?? 0) / calls.length));
+  for (const share of shares) expect(share).toBeGreaterThan(0.15);
+});
+
+test('a client stays with a follower until its burst of commands is answered', async () => {
+  const { state, onEvent } = shop('commands');
+  await using cluster = await testCluster({ state, onEvent, callMs: { book: 40 } });
+  await cluster.members.n1.transferLeadership('n2');
+  const client = cluster.connect();
+  const counts = await outcomes(times(100, () => client.execute(book, { timeoutMs: 3000 })));
+  expect(counts['ok']).toBeGreaterThan(65);
+});
