@@ -64,8 +64,9 @@ function hasRemovedId({ copies }: Cluster, { ownId, identity }: Machine): boolea
   return ownId !== undefined && identity?.member === ownId && copies.config.members.every(({ id }) => id !== ownId);
 }
 
-/** A machine without data can ask only the members in its options, which may all have gone for good. */
-function knowsMember({ used }: Cluster, machine: Machine): boolean {
+/** A machine without data can ask only the members in its options, which may all have gone for good, or have been removed. */
+function knowsMember(cluster: Cluster, machine: Machine): boolean {
   const { members = {}, join = [] } = machine.options as { members?: object; join?: readonly string[] };
-  return used.some((other) => other !== machine && (other.name in members || join.includes(urlOf(other.name))));
+  const others = cluster.used.filter((other) => other !== machine && cluster.isListed(other));
+  return others.some((other) => other.name in members || join.includes(urlOf(other.name)));
 }

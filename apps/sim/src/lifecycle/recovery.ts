@@ -46,7 +46,7 @@ export class Recovery {
     if (!hasQuorum) return false;
     for (const machine of cluster.machines) {
       if (!this.cluster.isListed(machine)) operator.retire(machine);
-      else if (await this.needsReplacement(machine)) this.advised(machine, await operator.replace(machine, this.boundMs));
+      else if (await this.needsReplacement(machine)) this.advised(machine, await this.replace(machine));
     }
     for (const machine of cluster.machines) {
       const staying = cluster.used.filter((one) => one !== cluster.standby);
@@ -172,6 +172,15 @@ export class Recovery {
   private async needsReplacement(machine: Machine): Promise<boolean> {
     if (machine.state !== 'used' || this.isSuperseded(machine)) return true;
     return !healsItself(this.cluster, machine) && this.checkWords(machine, true);
+  }
+
+  /** A superseded machine still votes. The operator lets earlier replacements catch up, so that stopping it does not end the quorum. */
+  private async replace(machine: Machine): Promise<string | undefined> {
+    const { cluster } = this;
+    const isNeeded = (): Promise<string | undefined> =>
+      Promise.resolve(hasHealthyQuorum(cluster, [machine]) ? undefined : 'needed');
+    if (this.isSuperseded(machine)) await cluster.scene.until(this.boundMs, isNeeded);
+    return this.operator.replace(machine, this.boundMs);
   }
 
   private advised({ name }: Machine, problem: string | undefined): void {

@@ -189,6 +189,14 @@ test('a scrub that meets a moved directory ends no member', { timeout: 120_000 }
   expect(await runLifecycleSeeds('raft', 'lifecycle', [5139, 5141])).toContain('withdrew without its files');
 });
 
+test('the operator keeps a superseded voter while the quorum needs it', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [9019])).toContain('operator replaced a machine');
+});
+
+test('an empty machine is not expected to find the cluster through a removed member', { timeout: 120_000 }, async () => {
+  expect(await runLifecycleSeeds('raft', 'lifecycle', [9035])).toContain('operator replaced a machine');
+});
+
 test('the checks follow a volume that is damaged on another machine', { timeout: 120_000 }, async () => {
   expect(await runLifecycleSeeds('multi-paxos', 'lifecycle-nodes', [30_075], fileFaults)).toContain('fault: swap');
 });
