@@ -38,7 +38,7 @@ test('a member in a worker takes the limit of the old generation, and ZeroMQ war
   expect(lines).toEqual([String(64 * 2 ** 20), 'ok', expect.stringMatching(/^QuorateWarning .*allowWorker/u), 'ok', 'ok']);
 });
 
-test('a member in a worker has a thread for its journal, which lets the process end', async () => {
+test('a member in a worker has two threads for its journal, which let the process end', async () => {
   const lines = await run(`import { isMainThread, Worker } from 'node:worker_threads';
     if (isMainThread) new Worker('./program.mjs');
     else {
@@ -50,7 +50,7 @@ test('a member in a worker has a thread for its journal, which lets the process 
       await member.close();
       console.log('closed');
     }`);
-  expect(lines).toEqual(['worker', 'closed']);
+  expect(lines).toEqual(['worker', 'worker', 'closed']);
 });
 
 test('a young generation that is larger than the old one does not let a mutation exhaust the heap', async () => {

@@ -13,8 +13,9 @@ const localFlags = ({ name }) => (name === 'kv' ? [] : ['--serializable']);
 
 async function deleteDirectories(members): Promise<void> {
   for (const { plan } of members) rmSync(plan.directory, { recursive: true, maxRetries: 10 });
+  // A member also logs the reason with which a peer has closed its link, so the text must be one that is about its own journal.
   for (const { plan } of members)
-    await eventually(async () => expect(readFileSync(`${plan.directory}.log`, 'utf8')).toContain('was deleted or moved'));
+    await eventually(async () => expect(readFileSync(`${plan.directory}.log`, 'utf8')).toContain('a restart would not find it'));
 }
 
 row('whose directories are deleted under load, returns from a local backup', backupKinds, async (cell, [kind]) => {
