@@ -30,7 +30,7 @@ export type { Contacts, RepairCheck, RepairHandler } from './membership/repair-h
 export { targetRoleOf } from './membership/steps.ts';
 export { announcedRules, preferenceProblems } from './membership/announced-options.ts';
 export { singleVoterKind } from './backup/initial-snapshot-mark.ts';
-export { defaultScrubIntervalMs } from './replica-options.ts';
+export { defaultScrubIntervalMs, resolveLimits } from './replica-options.ts';
 export { committedUpTo, engineKey, engineStart } from './checkpoints/engine-start.ts';
 export type { EngineOwner, StartingHead } from './checkpoints/engine-start.ts';
 export { barrierRequest } from './reads/reads.ts';

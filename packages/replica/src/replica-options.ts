@@ -24,7 +24,7 @@ import type { RepairHandler } from './membership/repair-handler.ts';
 import { isHistoryId } from './peers/history-id.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import { defaultReplicaLimits, derivedLimits, timedLimits } from './replica-limits.ts';
-import type { ReplicaLimits } from './replica-limits.ts';
+import type { GivenLimits, ReplicaLimits } from './replica-limits.ts';
 import { ResourcePool } from './sharing/shared-resources.ts';
 import type { SharedResources } from './sharing/shared-resources.ts';
 
@@ -220,6 +220,13 @@ export function resolveReplicaOptions<M>(options: ReplicaOptions<M>): ResolvedOp
   const resolved = resolveOptions(fitting as unknown as OptionTable<ResolvedOptions<M>>, options as Partial<ResolvedOptions<M>>);
   // The limits are read in every turn, and only a copy has fast properties in V8.
   return Object.assign(resolved, { limits: { ...resolved.limits } });
+}
+
+/** Returns the limits that a replica with these overrides would have. Throws `E_USAGE`, which lists every problem. */
+export function resolveLimits(limits: GivenLimits, electionTimeoutMs?: number): ReplicaLimits {
+  const rules = limitRules(timedLimits(derivedLimits(limits), electionTimeoutMs));
+  const one = { of: 'member', rules: { limits: { options: rules } }, defaults: { limits: rules.defaults as ReplicaLimits } };
+  return resolveOptions<{ limits: ReplicaLimits }>(one, { limits: limits as ReplicaLimits }).limits;
 }
 
 /** The default of {@link ReplicaOptions.scrubIntervalMs}. */

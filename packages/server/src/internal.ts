@@ -18,6 +18,7 @@ export {
   type ProtocolParts,
 } from './bootstrap/load-parts.ts';
 export { readRestoreMember } from './offline/command-flags.ts';
+export { resolveLimits } from '@quorate/replica/internal';
 export { partsProblems } from './parts/check-parts.ts';
 export { PartError, checkedPart, createProtocol } from './parts/create-parts.ts';
 export { fieldProblems, isFunction, isObject, isOneOf, shown, type FieldRule } from './parts/field-rules.ts';

@@ -88,6 +88,7 @@ export interface StateDefinition<
 
 /** The options of a member of either kind, with their defaults filled in. */
 export type ResolvedOptions = WithParts<Omit<MemberOptions<never>, keyof MemberDefaults | 'stateMachine'>> &
+  Pick<MemberOptions<never>, 'limits'> &
   MemberDefaults &
   Definition &
   DataDirectory;

@@ -1,4 +1,6 @@
+import { invalidOptions } from '@quorate/interface/internal';
 import { protocolsRule } from '@quorate/member/internal';
+import { resolveLimits } from '@quorate/replica/internal';
 import { protocolNames, storageNames, transportNames } from '../bootstrap/load-parts.ts';
 import { fieldProblems, hasMethods, isFunction, isObject, isOneOf, shown } from './field-rules.ts';
 import type { FieldRule } from './field-rules.ts';
@@ -35,6 +37,7 @@ export const partRules: Readonly<Record<keyof Parts, FieldRule>> = {
   storage: namedOrCreated(storageNames, '({ directory, disk, host }) => fileStorage({ directory, disk, host })'),
   durable: aSwitch,
   pure: aSwitch,
+  limits: ['an object such as { core: { windowMessages: 1 } }', isObject],
   protocols: [protocolsRule.words, (value) => protocolsRule.accepts(value)],
 };
 
@@ -47,5 +50,15 @@ export function partsProblems(parts: unknown, path: string, prefix: string): rea
     problems.push(`${prefix}scheme applies only to a transport of your own. Remove it.`);
   if (parts['storage'] === 'memory' && parts['durable'] === true)
     problems.push(`${prefix}durable is true, but the storage memory loses its data with the process. Remove it.`);
-  return problems;
+  return [...problems, ...limitProblems(parts['limits'], prefix)];
+}
+
+function limitProblems(limits: unknown, prefix: string): readonly string[] {
+  try {
+    if (isObject(limits)) resolveLimits(limits);
+    return [];
+  } catch (error) {
+    const [, text = String(error)] = (error as Error).message.split(invalidOptions('member'));
+    return [text.replaceAll('limits.', () => `${prefix}limits.`)];
+  }
 }

@@ -16,6 +16,7 @@ export interface OwnParts extends ServiceParts {
   /** A subcommand that reads a data directory has no flags for the member, and passes what the directory records. */
   protocol?(stored?: StoredNames): ReturnType<Required<ServiceParts>['protocol']>;
   readonly protocols?: Parts['protocols'] | undefined;
+  readonly limits?: Parts['limits'] | undefined;
   /** The value of `--parts`. */
   readonly file?: string | undefined;
   /** The scheme of the transport's URLs. */

@@ -62,6 +62,7 @@ export function ownPartsOf(parts: Parts, file: string, flags: MemberFlags): OwnP
     file,
     scheme: parts.scheme,
     protocols: parts.protocols,
+    limits: parts.limits,
     coreFollows: isBuiltIn ? 'flags' : typeof parts.core === 'function' ? 'timers' : undefined,
     ...(protocol && {
       async protocol(stored) {

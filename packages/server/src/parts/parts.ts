@@ -1,4 +1,5 @@
-import type { CoreKind, Disk, Host, MessageCodec, Storage, Transport } from '@quorate/interface';
+import type { CoreKind, CoreLimits, Disk, Host, MessageCodec, Storage, Transport } from '@quorate/interface';
+import type { ReplicaLimits } from '@quorate/replica';
 import type { ProtocolName, StorageName, TransportName } from '../bootstrap/load-parts.ts';
 
 /**
@@ -34,6 +35,11 @@ export interface Parts {
    * async. The bench then also runs it in virtual time. Default: false.
    */
   readonly pure?: boolean;
+  /**
+   * Overrides of a member's limits, such as `{ core: { windowMessages: 1 } }` for one batch in flight. In a service they replace those
+   * that it derives from its flags and its memory. Nodes have limits of their own. Default: none.
+   */
+  readonly limits?: Partial<Omit<ReplicaLimits, 'core'>> & { readonly core?: Partial<CoreLimits> };
 }
 
 type Factory<Context, Part> = (context: Context) => Part | Promise<Part>;

@@ -43,6 +43,8 @@ export async function resolveWithParts(
     conflicts.push(problem('its transport listens at one URL. Leave one in --listen-peer-urls.'));
   if (described.protocols !== undefined && schema.isNode === true)
     conflicts.push(problem('nodes cannot change their protocol. Remove protocols.'));
+  if (described.limits !== undefined && schema.isNode === true)
+    conflicts.push(problem('its limits are those of a member, and this service runs on nodes. Remove limits.'));
   const mayLoseData = described.durable === false && described.storage !== 'memory';
   return {
     flags: resolved.flags,

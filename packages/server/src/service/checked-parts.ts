@@ -17,6 +17,7 @@ export function checkedParts(parts: OwnParts, flags: MemberFlags, logger: Logger
     file: parts.file,
     scheme: parts.scheme,
     protocols: parts.protocols,
+    limits: parts.limits,
     ...(protocol && { protocol }),
     ...(transport && {
       async transport(listen, host) {

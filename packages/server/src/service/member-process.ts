@@ -224,7 +224,9 @@ class MemberProcess {
 
   async #startMember(definition: ServiceDefinition, protocol: ProtocolParts): Promise<Running> {
     const flags = this.#flags;
-    const network = await this.#loadNetwork(memberLimits(flags, definition.largestRequestBytes?.(flags) ?? 0, processMemory()));
+    const derived = memberLimits(flags, definition.largestRequestBytes?.(flags) ?? 0, processMemory());
+    // The replica fills in what `core` lacks.
+    const network = await this.#loadNetwork({ ...derived, ...this.#parts.limits } as Partial<ReplicaLimits>);
     const storage = await this.#loadStorage(definition);
     const { context, replica } = await this.#startReplica(definition, {
       ...protocol,

@@ -34,6 +34,7 @@ test.each([
   ['export default { protocol: "zab" };', 'protocol is unknown. Did you mean core?'],
   ['export default { storage: "sqlite" };', 'storage is "sqlite". It must be one of file, memory, or a function'],
   ['export default { __esModule: true, default: { protocol: "zab" } };', 'protocol is unknown'],
+  ['export default { limits: { core: { windowMessages: "1" } } };', 'limits.core.windowMessages is "1" (allowed:'],
   ['export default { scheme: "ws" };', 'scheme applies only to a transport of your own'],
   ['export default { transport: () => ({}) };', 'the result of the function transport is an empty object'],
   ['export default { storage() { throw new Error("no driver"); } };', 'creating the storage failed (Error: no driver)'],
