@@ -2,7 +2,7 @@ import { invariant } from '@quorate/interface';
 import type { CoreKind, Crc32 } from '@quorate/interface';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
-import type { Observer, SimulationContext } from '@quorate/simulator';
+import type { Observer, Plan, SimulationContext } from '@quorate/simulator';
 import type { SimulatedProtocol } from '@quorate/testing/seeds';
 import { zab } from '@quorate/zab';
 import { Recorder } from '../recording/recorder.ts';
@@ -15,10 +15,12 @@ export type ProtocolName = 'raft' | 'multi-paxos' | 'zab';
 
 const cores = { raft, 'multi-paxos': multiPaxos, zab };
 
-/** The settings of {@link runScenario} that do not change what happens. */
+/** The settings of {@link runScenario}. Only `limits` changes what happens. */
 export interface ScenarioOptions {
   /** Ends the run early. What was recorded until then is the same as in the whole run. Default: the scenario's length. */
   readonly untilMs?: number | undefined;
+  /** Overrides of the members' limits. Default: none. */
+  readonly limits?: Plan['limits'] | undefined;
   /** Default: the portable implementation. */
   readonly crc32?: Crc32;
   /** Returns further observers, such as the invariants of the protocol. */

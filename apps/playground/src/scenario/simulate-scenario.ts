@@ -19,6 +19,7 @@ const transportIdleMs = 5000;
 export interface ScenarioSetup {
   readonly untilMs?: number | undefined;
   readonly crc32?: Crc32;
+  readonly limits?: Plan['limits'] | undefined;
   readonly tracing: boolean;
   /** Receives what each fault did. */
   readonly report: (text: string) => void;
@@ -29,9 +30,9 @@ export interface ScenarioSetup {
 export function simulateScenario(
   scenario: Scenario,
   protocol: SimulatedProtocol,
-  { untilMs = Number.POSITIVE_INFINITY, crc32 = portableCrc32, tracing, report, watch }: ScenarioSetup,
+  { untilMs = Number.POSITIVE_INFINITY, crc32 = portableCrc32, limits = {}, tracing, report, watch }: ScenarioSetup,
 ): { readonly result: ReturnType<typeof simulateFaultPhase>; readonly requests: readonly Request[] } {
-  const plan = planOf(scenario, Math.min(untilMs, scenario.seconds * 1000));
+  const plan = { ...planOf(scenario, Math.min(untilMs, scenario.seconds * 1000)), limits };
   const core = protocol.core(plan);
   const problem = core.votersProblem?.(scenario.members);
   if (problem !== undefined) throw argumentError(`${problem}. Choose another number of members.`);
