@@ -43,13 +43,15 @@ const commands: Readonly<Record<CommandName, Command>> = {
       'Each round runs every system once, so that changes in machine load affect all alike. Two systems are compared by the ratio of',
       'their rounds, with a confidence interval. The default run takes less than an hour and detects differences of 10 %.',
       'With --config, a file lists the systems and workloads, which may be your own. A faulty one is reported, and has no figures.',
-      'With --simulated the protocols run in virtual time, and the result depends only on the seed.',
+      'With --simulated the protocols run in virtual time, and the result depends only on the seed. They are also offered rising rates,',
+      'at the --round-trip (default 2), --bandwidth and --sync-time that you give.',
       'Progress goes to stderr, the result to stdout. Ctrl-C stops all processes and reports what was measured so far.',
       exits.replace('69 a program is missing', '65 invalid input, 69 unfit host'),
       '',
       'Example: quorate-bench compare --protocols raft,zab --storages file --workloads put --json result.json',
       'Example: quorate-bench compare --matrix --html matrix.html',
       'Example: quorate-bench compare --config bench.mjs --html report.html',
+      'Example: quorate-bench compare --config bench.mjs --simulated --round-trip 20',
       'Example: quorate-bench compare --quick --round-trip 40 --members 3,5,7',
     ],
     presets: {
@@ -209,11 +211,13 @@ export function listOf(values: ReadonlyMap<string, FlagValue>, name: string): re
 }
 
 function syncDelayProblems(values: ReadonlyMap<string, FlagValue>, hasHosts: boolean): string[] {
-  const text = String(values.get('sync-delay') ?? '0');
-  const delayMs = parseSyncDelay(text);
-  if (delayMs === undefined)
-    return [`E_FLAG_VALUE: --sync-delay must be a time from 0ms to 100ms, such as 2ms or 0.5ms, not "${text}".`];
-  return delayMs > 0 && hasHosts
+  const textOf = (flag: string): string => String(values.get(flag) ?? '0');
+  const wrong = ['sync-delay', 'sync-time'].filter((flag) => parseSyncDelay(textOf(flag)) === undefined);
+  if (wrong.length > 0)
+    return wrong.map(
+      (flag) => `E_FLAG_VALUE: --${flag} must be a time from 0ms to 100ms, such as 2ms or 0.5ms, not "${textOf(flag)}".`,
+    );
+  return parseSyncDelay(textOf('sync-delay')) !== 0 && hasHosts
     ? ['E_FLAG_CONFLICT: --sync-delay slows only this machine, and not --hosts. Leave one of them out.']
     : [];
 }
@@ -261,22 +265,31 @@ const simulatedConfigFlags = [
   'failover-trials',
   'election-timeout',
   'heartbeat-interval',
-  'hang-timeout',
 ];
 
-/** Rejects flags that have no effect with `--simulated`. */
+/** The flags that set the conditions of the rising rates in virtual time, and of nothing else there. */
+export const simulatedLoadFlags = 'round-trip round-trips placement leader bandwidth sync-time';
+
+/** Rejects flags that have no effect with `--simulated`, or without it. */
 function simulatedConflicts(values: ReadonlyMap<string, FlagValue>, given: readonly string[]): string[] {
-  if (values.get('simulated') !== true) return [];
+  if (values.get('simulated') !== true)
+    return given
+      .filter((name) => name === 'bandwidth' || name === 'sync-time')
+      .map((name) => `E_FLAG_MISSING: --${name} works only in virtual time. Add --simulated, or leave it out.`);
   const used = new Set([
     'simulated',
     'seed',
     'json',
     'html',
     'markdown',
+    'load-steps',
+    'hang-timeout',
+    ...simulatedLoadFlags.split(' '),
     ...(given.includes('config') ? simulatedConfigFlags : []),
   ]);
   const unused = given.filter((name) => !used.has(name));
-  return unused.map((name) => `E_FLAG_CONFLICT: --${name} cannot be combined with --simulated. Leave one of them out.`);
+  const advice = (name: string): string => (name === 'sync-delay' ? 'Give --sync-time instead' : 'Leave one of them out');
+  return unused.map((name) => `E_FLAG_CONFLICT: --${name} cannot be combined with --simulated. ${advice(name)}.`);
 }
 
 /** Rejects flags that belong to another mode of `versus`: `--all` and `--embedded` have their own loads and flags. */

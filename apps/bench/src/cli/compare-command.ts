@@ -24,9 +24,11 @@ import { runSettings } from './run-settings.ts';
 import { protocolSystems } from './study-command.ts';
 import type { CommandIo } from './command-io.ts';
 import { printFaultMaps } from './write-report.ts';
-import { runSteps, virtualCommand } from './virtual-command.ts';
-import { compareBriefly, compareSimulated } from '../studies/simulated/compare-simulated.ts';
+import { simulatedCommand } from './simulated-command.ts';
+import { runSteps } from './virtual-command.ts';
+import { compareBriefly } from '../studies/simulated/compare-simulated.ts';
 import { Refusal } from '../studies/virtual/study.ts';
+import { faultMaps } from '../report/answer/under-faults.ts';
 import { sharesProcess } from '../report/systems.ts';
 import { runMatrix } from '../studies/compare/run-matrix.ts';
 
@@ -39,11 +41,6 @@ export async function compareCommand(
   io: CommandIo,
 ): Promise<number> {
   const file = String(values.get('config'));
-  const isSimulated = values.get('simulated') === true;
-  if (isSimulated && !given.has('config'))
-    return virtualCommand({ argv, values, io }, 'simulated', (run) =>
-      runSteps(run, compareSimulated({ version: io.version, seed: Number(values.get('seed')) }), 30),
-    );
   const hangMs = Number(values.get('hang-timeout')) * 1000;
   const config = given.has('config') ? await readConfig(file, given, hangMs) : undefined;
   if (config !== undefined && 'problems' in config) throw new Refusal(config.problems.join('\n'), config.exit);
@@ -57,16 +54,10 @@ export async function compareCommand(
     ...(given.has('read-share') && { readShare: Number(values.get('read-share')) / 100 }),
   };
   const simulation = { ...choices, sizes, hangMs };
-  if (isSimulated)
-    return virtualCommand({ argv, values, io }, 'simulatedSystems', async (run) => {
-      const result = await simulateConfig({ ...run, settings }, simulation);
-      if (result.rows.length > 0 || result.leftOut.some(({ fault }) => fault !== undefined)) return result;
-      const reasons = result.leftOut.map(({ what, why }) => `\nLeft out: the ${what}. ${why}`).join('');
-      throw new Refusal(
-        `E_FLAG_CONFLICT: nothing in the config can run in virtual time. Leave out --simulated.${reasons}`,
-        usageExit,
-      );
-    });
+  if (values.get('simulated') === true) {
+    const setup = { settings, distance: at(points, 0).distance, simulation, hasConfig: config !== undefined };
+    return simulatedCommand({ argv, values, io }, setup);
+  }
   const measure = async (run: BenchRun): Promise<void> => {
     const options = { plan: planSweep(choices, points), sizes, inFlight: choices.inFlight, hangMs };
     if (settings.matrix === true) return runMatrix(run, options);
@@ -76,8 +67,9 @@ export async function compareCommand(
     // Virtual time occupies the cores, so no cluster may be measured at the same time.
     if (isLocal && config !== undefined) await simulateSystems(run, simulation);
     await addShortFaults(run, { ...short, systems: config?.systems ?? protocolSystems(values) });
-    if (run.faults !== undefined) printFaultMaps(run.faults, run.progress, io);
-    if (isLocal && config === undefined) run.simulated = await runSteps(run, compareBriefly(io.version), 8);
+    const isFirstLook = isLocal && config === undefined;
+    if (run.faults !== undefined) printFaultMaps(faultMaps(run, isFirstLook ? 'differing' : 'all'), run.progress, io);
+    if (isFirstLook) run.simulated = await runSteps(run, compareBriefly(io.version), 8);
     await runCompare(run, options);
   };
   const calibrateMs = values.get('short') === true || settings.matrix === true ? 100 : settings.quick ? 500 : 2000;

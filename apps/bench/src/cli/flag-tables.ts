@@ -99,7 +99,7 @@ export const compareFlags: readonly FlagDefinition[] = [
     name: 'simulated',
     kind: 'switch',
     default: 'false',
-    help: 'run only in virtual time: the same --seed gives identical results; without --config, takes only --seed and the output files',
+    help: 'run only in virtual time: the same --seed gives identical results; without --config, only --seed and the conditions of the load can be set',
   },
   {
     name: 'matrix',
@@ -147,8 +147,20 @@ export const compareFlags: readonly FlagDefinition[] = [
   integer(
     'load-steps',
     { default: 5, min: 0, max: 100 },
-    "offered loads at which latency is measured, in equal steps up to each system's throughput in the closed loop; 0: none",
+    "offered loads at which latency is measured, in equal steps up to each system's throughput in the closed loop; with --simulated, those that narrow down its limit; 0: none",
   ),
+  integer(
+    'bandwidth',
+    { default: 100, min: 1, max: 100_000 },
+    'with --simulated: the Mbit/s that each member can send under load',
+  ),
+  {
+    name: 'sync-time',
+    kind: 'text',
+    default: '2ms',
+    placeholder: 'TIME',
+    help: 'with --simulated: the mean time of a sync under load',
+  },
   integer('key-bytes', { default: 16, min: 8, max: 65_536 }, 'key size in bytes'),
   swept(integer('value-bytes', { default: 256, min: 1, max: 1_048_576 }, 'value size in bytes')),
   integer('keys', { default: 10_000, min: 1, max: 10_000_000 }, 'number of distinct keys'),

@@ -1,5 +1,5 @@
 import type { FlagValue } from '@quorate/server/service';
-import { listOf } from './command-line.ts';
+import { listOf, simulatedLoadFlags } from './command-line.ts';
 import type { CommandName } from './command-line.ts';
 
 type Values = ReadonlyMap<string, FlagValue>;
@@ -18,6 +18,12 @@ const rules: readonly (readonly [CommandName, flags: string, isIgnored: Conditio
   ['calibrate', 'seconds', (values) => values.get('quick') === true, '--quick is set'],
   ['compare', 'rate', ...lacks('loops', 'open')],
   ['compare', 'load-steps', ...lacks('loops', 'closed')],
+  [
+    'compare',
+    simulatedLoadFlags,
+    (values) => values.get('simulated') === true && values.get('load-steps') === 0,
+    '--load-steps is 0',
+  ],
   ['compare', 'value-bytes', onlyLocks, 'no workload uses the store'],
   ['compare', 'read-share', lacksMixed, '--workloads does not include mixed'],
   ['versus', 'seconds warm-up in-flight', (values) => values.get('check-perf') !== 'none', 'etcdctl chooses the load'],

@@ -31,7 +31,7 @@ export async function virtualCommand<Kind extends keyof Results>(
     const result = { ...found, provenance };
     if (!writeReport({ [kind]: result }, result, values, io)) return filesExit;
     if (run.children.interrupted) return interruptedExit;
-    return 'leftOut' in found && found.leftOut.some(({ fault }) => fault !== undefined) ? 1 : 0;
+    return found.leftOut?.some(({ fault }) => fault !== undefined) === true ? 1 : 0;
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
     io.stderr(`The ${kind === 'study' ? kind : 'comparison'} was interrupted, so there is no report.\n`);

@@ -10,8 +10,8 @@ import type { CommandIo } from './command-io.ts';
 import { csvRows } from '../report/csv/csv-rows.ts';
 import { csvText } from '../report/csv/csv-text.ts';
 import type { Progress } from '../measure/progress.ts';
-import { faultMaps } from '../report/answer/under-faults.ts';
-import type { FaultStudy } from '../report/result/fault-study.ts';
+import { answerId } from '../report/answer/answer-section.ts';
+import type { HeatMap } from '../report/document.ts';
 
 /** The report's width if the output is not a terminal. */
 const defaultColumns = 120;
@@ -30,7 +30,7 @@ export function writeReport(
   const width = isTerminal ? columns() : defaultColumns;
   const sections = (values.get('summary') === true ? answersOnly(document) : document).sections.map((section) => ({
     ...section,
-    blocks: section.blocks.filter(({ kind }) => !hasPrintedMaps || kind !== 'heat-map'),
+    blocks: section.blocks.filter(({ kind }) => !hasPrintedMaps || section.id !== answerId || kind !== 'heat-map'),
   }));
   stdout(terminalReport({ ...document, sections }, width));
   const texts = {
@@ -42,9 +42,8 @@ export function writeReport(
   return writeFiles(texts, values, stderr);
 }
 
-/** Prints the heat maps, so that the user has something to read while the real processes run. */
-export function printFaultMaps(faults: FaultStudy, progress: Progress, { stdout, isTerminal, columns }: CommandIo): void {
-  const blocks = faultMaps({ faults, measured: undefined, exact: undefined });
+/** Prints the heat maps of the summary, so that the user has something to read while the real processes run. */
+export function printFaultMaps(blocks: readonly HeatMap[], progress: Progress, { stdout, isTerminal, columns }: CommandIo): void {
   const sections = [{ id: 'fault-maps', heading: 'Under faults, in virtual time', brief: true, blocks }];
   // A note ends the line of the progress bar.
   progress.note('');

@@ -5,6 +5,7 @@ import { configProblems } from './check-config.ts';
 import { describeSystems, describeWorkloads } from './describe-config.ts';
 import type { ConfigRequests } from './config-requests.ts';
 import { importConfig } from './load-config.ts';
+import { offerRate } from '../studies/load/offer-rate.ts';
 import { equalTerms } from '../studies/faults/equal-terms.ts';
 
 serveRequests<ConfigRequests>({
@@ -20,6 +21,7 @@ serveRequests<ConfigRequests>({
     };
   },
   simulate: simulateSystem,
+  offer: offerRate,
   terms: (plan) => equalTerms(...plan),
   failover: simulateFailover,
 });

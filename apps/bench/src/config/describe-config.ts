@@ -12,6 +12,8 @@ export interface SystemDescription {
   /** The built-in parts, which apply unless the config replaces them. */
   readonly builtIn: PartNames;
   readonly durable: boolean;
+  /** The end of `parts.protocol`, if the system has limits of its own. They count as a part of its protocol. */
+  readonly limits?: string;
   /** The election timeout of a core that is given as a value, and therefore ignores the flags. */
   readonly electionTimeoutMs?: number;
   /** Why the system cannot run in virtual time. Absent if it can. */
@@ -60,7 +62,8 @@ export function describeSystems(systems: Readonly<Record<string, System>>, confi
   };
   return Object.entries(systems).map(([name, system]) => {
     const { core = 'raft', codec, transport = 'tcp', storage = 'file', durable = storage !== 'memory' } = system;
-    const protocol = `${names.core(core, name)}${codec === undefined ? '' : `, codec ${names.codec(codec, name)}`}`;
+    const limits = limitsText(system);
+    const protocol = `${names.core(core, name)}${codec === undefined ? '' : `, codec ${names.codec(codec, name)}`}${limits}`;
     const electionTimeoutMs = typeof core === 'object' ? core.electionTimeoutMs : undefined;
     const impure = impurityOf(system, durable);
     return {
@@ -69,10 +72,17 @@ export function describeSystems(systems: Readonly<Record<string, System>>, confi
       parts: { protocol, transport: names.transport(transport, name), storage: names.storage(storage, name) },
       builtIn: { protocol: nameOr(core, 'raft'), transport: nameOr(transport, 'tcp'), storage: nameOr(storage, 'file') },
       durable,
+      ...(limits !== '' && { limits }),
       ...(electionTimeoutMs !== undefined && { electionTimeoutMs }),
       ...(impure !== undefined && { impure }),
     };
   });
+}
+
+/** Names limits by their values, so that systems with equal limits have a protocol in common. */
+function limitsText({ limits: { core, ...others } = {} }: System): string {
+  const all = Object.entries({ ...others, ...core }).flatMap(([name, value]) => (value === undefined ? [] : `${name} ${value}`));
+  return all.length === 0 ? '' : ` (${all.toSorted().join(', ')})`;
 }
 
 function nameOr(part: unknown, otherwise: string): string {

@@ -1,5 +1,7 @@
 import type { BenchResult } from './result/bench-result.ts';
+import type { NotMeasured } from './result/warning.ts';
 import type { SimulatedResult } from '../studies/simulated/simulated-result.ts';
+import { withTrueNames } from '../studies/faults/fault-cases.ts';
 import { cellText } from './document.ts';
 import type { Cell, ReportDocument, Section } from './document.ts';
 import { embeddedDocument } from './embedded-document.ts';
@@ -7,7 +9,7 @@ import { listed } from './format.ts';
 import { groupsDocument } from './groups/groups-document.ts';
 import { shardsDocument } from './groups/shards-document.ts';
 import type { ReportSource } from './report-source.ts';
-import { answerId, answerSection } from './answer/answer-section.ts';
+import { answerId, answerSection, foldedSections } from './answer/answer-section.ts';
 import { scorecardDocument } from './scorecard/scorecard-document.ts';
 import { calibrationSection } from './sections/calibration.ts';
 import { callsId, callsSection } from './sections/calls.ts';
@@ -19,7 +21,7 @@ import { checksOf, caveatsSection } from './sections/caveats.ts';
 import { faultFiguresSection } from './sections/fault-figures.ts';
 import { faultsId, faultsSection } from './sections/faults.ts';
 import { hostsSection } from './sections/hosts.ts';
-import { loadCurveSection } from './sections/load-curves.ts';
+import { loadCurveSection, simulatedLoadSection } from './sections/load-curves.ts';
 import { partsSection } from './sections/parts.ts';
 import { simulatedSystemsSection } from './sections/simulated/simulated-systems.ts';
 import { failoverSection } from './sections/failover.ts';
@@ -57,11 +59,15 @@ export function reportDocument(source: ReportSource): ReportDocument {
   const { measured, baseline } = source;
   const page = baseline
     ? changesDocument(source, baseline)
-    : resultsDocument({ ...source, ...(measured && { measured: withJointVerdicts(measured) }) });
+    : resultsDocument({ ...source, ...(measured && { measured: corrected(measured) }) });
   const disk = measured && diskSection(measured);
   // A reader must learn of a simulated disk before the first figure.
   const body = disk?.id === simulatedDiskId ? [disk, ...page.sections] : [...page.sections, disk];
   return { ...page, sections: [timersSection(source), ...body, provenanceSection(source)].flatMap((section) => section ?? []) };
+}
+
+function corrected(measured: BenchResult): BenchResult {
+  return { ...withJointVerdicts(measured), ...(measured.faults && { faults: withTrueNames(measured.faults) }) };
 }
 
 function resultsDocument(source: ReportSource): ReportDocument {
@@ -83,24 +89,29 @@ function comparisonDocument(source: ReportSource): ReportDocument {
     return { ...page, sections: [...page.sections, ...others.flatMap((section) => section ?? [])].map(withoutEmptyColumns) };
   }
   const systems = source.simulatedSystems ?? measured?.simulatedSystems;
+  const load = systems?.load ?? simulated?.load;
+  const leftOut = simulated?.leftOut ?? [];
+  const answers = {
+    measured: measured && atFirstPoint(measured),
+    exact: simulated ?? measured?.simulated,
+    systems,
+    load,
+    faults: measured?.faults,
+  };
   const sections = [
-    faultsSection([...(measured?.notMeasured ?? []), ...(systems?.leftOut ?? [])]),
-    answerSection(
-      {
-        measured: measured && atFirstPoint(measured),
-        exact: simulated ?? measured?.simulated,
-        systems,
-        faults: measured?.faults,
-      },
-      measured,
-    ),
+    faultsSection([...(measured?.notMeasured ?? []), ...(systems?.leftOut ?? []), ...leftOut]),
+    answerSection(answers, measured),
+    ...foldedSections(answers, measured),
     callsSection(measured, systems),
     ...(measured === undefined ? [] : measuredSections(measured)),
     systems === undefined ? undefined : simulatedSystemsSection(systems, measured?.faults !== undefined),
     ...(simulated === undefined ? [] : simulatedSections(simulated)),
+    load && simulatedLoadSection(load),
     detectors === undefined ? undefined : detectorSection(detectors),
     ...(measured === undefined ? [] : closingSections(measured)),
-    measured === undefined && simulated !== undefined ? missingSection(notInVirtualTime) : undefined,
+    measured === undefined && simulated !== undefined
+      ? missingSection([...leftOut.filter(({ fault }) => !fault), ...notInVirtualTime(load !== undefined)])
+      : undefined,
   ];
   return { ...headline(source), sections: sections.flatMap((section) => section ?? []).map(withoutEmptyColumns) };
 }
@@ -208,12 +219,15 @@ function readableTime(iso: string): string {
   return parts === null ? iso : `${parts[1]}, ${parts[2]} UTC`;
 }
 
-const notInVirtualTime = [
+const notInVirtualTime = (hasLoad: boolean): readonly NotMeasured[] => [
   {
-    what: 'throughput, CPU, memory',
+    what: hasLoad ? 'CPU, memory, and the throughput that they allow' : 'throughput, CPU, memory',
     why: 'Code takes no virtual time to run. To measure real processes, run compare without --simulated.',
   },
-  { what: 'sync latency', why: 'Disks take no virtual time. Syncs are counted, but their latency depends on the machine.' },
+  {
+    what: 'sync latency',
+    why: `Disks take no virtual time${hasLoad ? ', except under load' : ''}. Syncs are counted, but their latency depends on the machine.`,
+  },
   { what: 'reads', why: 'All commands are writes. The cost of a read depends on its consistency level.' },
   {
     what: 'partial partitions, packet loss, slow disks',

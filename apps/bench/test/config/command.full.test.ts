@@ -62,10 +62,10 @@ it("measures the guide's config with real processes and in virtual time", async 
 }, 120_000);
 
 it('runs the pure systems in virtual time, and says why the others are missing', async () => {
-  const flags = ['--simulated', '--failover-trials', '1', '--json', 'virtual.json'];
+  const flags = ['--simulated', '--failover-trials', '1', '--bandwidth', '2', '--json', 'virtual.json'];
   const { code, stdout } = await bench('compare', '--config', configPath('virtual-time'), ...flags);
   expect(code).toBe(1);
-  const { rows, leftOut, provenance } = JSON.parse(read('virtual.json')) as SimulatedSystems;
+  const { rows, load, leftOut, provenance } = JSON.parse(read('virtual.json')) as SimulatedSystems;
   expect(provenance).toMatchObject({ node: process.versions.node, config: readFileSync(configPath('virtual-time'), 'utf8') });
   // Three members exchange a request, a response and a commit notice with each follower, in one round trip.
   expect(rows.map(({ system, latencyMs, messages, syncs }) => [system, latencyMs, Math.round(messages), syncs])).toEqual([
@@ -73,6 +73,10 @@ it('runs the pure systems in virtual time, and says why the others are missing',
     ['no pre-vote', 2, 6, 3],
     ['own protocol', 2, 4, 3],
   ]);
+  expect(load?.curves.map(({ system, points }) => [system, points.at(-1)?.isSustained])).toEqual(
+    rows.map(({ system }) => [system, false]),
+  );
+  expect(stdout).toMatch(/What is the highest rate[^]*at most 2 Mbit\/s, a sync takes 2\.00\sms/u);
   // Without pre-votes, followers wait for their election timeout.
   expect(rows.map(({ killedPausesMs: [pauseMs = NaN] }) => pauseMs > 900)).toEqual([false, true, false]);
   expect(leftOut.map(({ what, fault }) => fault?.kind ?? what)).toEqual([

@@ -42,7 +42,7 @@ test('the default is advised among equals, and another system for the partition 
   expect(adviceOf(studyOf(usual, protocols.toReversed()))).toEqual([
     'Take Raft: no other system does better outside partial network partitions, and it is the default.',
     'Take Multi-Paxos instead if links between your members can fail one by one, as between regions. In the scenario “stale-star”, writes stop with ZAB and Raft.',
-    'In virtual time ZAB, Multi-Paxos and Raft behave alike in 1 of 3 fault scenarios. Another system beats ZAB in 2 and Raft in 1.',
+    'In virtual time ZAB, Multi-Paxos and Raft behave alike in 1 of 3 fault scenarios. They differ in 2; of those, another system beats ZAB in 2 and Raft in 1.',
   ]);
 });
 

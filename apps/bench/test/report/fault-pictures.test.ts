@@ -16,7 +16,7 @@ test.each([
     systems: [{ name: 'Raft', outOfOrderChoice: false, reconfigure: true }],
     faults: [{ name, label: name, text: '', cells: [] }],
   };
-  const html = heatMapMarkup(faultMaps({ faults, measured: undefined, exact: undefined })[0] ?? expect.unreachable(), () => '');
+  const html = heatMapMarkup(faultMaps({ faults })[0] ?? expect.unreachable(), () => '');
   expect(/<th scope="row">.*"Remaining links: (.*?)"/u.exec(html)?.[1]).toBe(links);
   expect(html.includes('Dotted links are cut')).toBe(links !== undefined);
 });

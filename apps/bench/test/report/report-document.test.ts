@@ -58,7 +58,7 @@ describe('the summary', () => {
       disturbed,
       'On this machine writes paused for 209\u00A0ms to 1420\u00A0ms when the leader’s process was killed.',
       'Across five regions, the leader’s location matters more than the protocol: in virtual time, a write takes 174\u00A0ms with the leader in Virginia and 286\u00A0ms with the leader in Tokyo.',
-      'In virtual time no difference between the systems is established in 4 cases.',
+      'In virtual time the systems differ in 1 of 4 cases, and the best are Multi-Paxos · write quorum of 2 (members in five regions).',
     ]);
   });
 
@@ -109,10 +109,10 @@ describe('the summary', () => {
     expect(remarksOf(result)).toEqual([]);
     expect(notesOf(result)).toEqual([
       '2 rounds cannot show which protocol is faster: these differences may be noise. For a ranking, which takes up to an hour, run: npx quorate-bench compare',
+      expect.stringMatching(/^A bar is the median of the rounds/u),
       undefined,
       undefined,
-      undefined,
-      undefined,
+      expect.stringMatching(/^The smaller quorum has a price/u),
     ]);
     const document = reportDocument({ measured: result });
     for (const text of [htmlReport(document), markdownReport(document), terminalReport(document, 200)])
@@ -142,7 +142,9 @@ describe('the summary', () => {
           : []),
       ]),
     }));
-    expect(sentencesOf({ ...compared, groups })[1]).toBe('On this machine ZAB needs 12\u00A0% more CPU time per put than Raft.');
+    expect(sentencesOf({ ...compared, groups })[1]).toBe(
+      'On this machine ZAB needs 12\u00A0% more CPU time per put than Raft (round by round; by their medians, 16\u00A0% more).',
+    );
   });
 
   test('says so if the run was interrupted', () => {

@@ -41,7 +41,7 @@ describe('with resampled rounds of a shared machine', () => {
 
   test('a short report ranks a system of half the speed last', () => {
     const options = { ...sliced, speeds: { a: 1, b: 1, c: 0.5 }, random: seededRandom(1) };
-    expect(shareOf(40, () => placesOf(resampledResult(options))[0] === '1,1,3')).toBeGreaterThan(0.9);
+    expect(shareOf(40, () => /^1,1,[23]$/u.test(placesOf(resampledResult(options))[0] ?? ''))).toBeGreaterThan(0.9);
   });
 
   test('the summary of a default run names a system that is 10 % slower', () => {

@@ -53,7 +53,8 @@ describe.each(protocols)('%s', (core) => {
 test('another jitter makes no other protocol, and a fixed timer is named as a setting', { timeout: 240_000 }, async () => {
   const flags = '--faults leader-silent --members 3 --config';
   const { study, text } = await runFaultStudy(flags, configPath('handicaps'));
-  expect(judged(study)).toMatchObject([{ judgment: { behind: [{ name: 'fixed and slow' }] }, cause: { kind: 'a setting' } }]);
+  expect(judged(study)).toMatchObject([{ judgment: { behind: [{ name: 'fixed and slow' }] } }]);
+  expect(new Set(judged(study)[0]?.causes.map(({ kind }) => kind))).toEqual(new Set(['a setting']));
   expect(text).toContain('Take raft: no other system does better under these faults, and it is listed first.');
   const [, raft, jitter] = study.systems.map(({ terms }) => terms?.[0]?.toleranceMs ?? 0);
   expect(Math.abs((raft ?? 0) - (jitter ?? 0))).toBeLessThan(50);
@@ -61,7 +62,7 @@ test('another jitter makes no other protocol, and a fixed timer is named as a se
 
 test('with --same-timers, the lead of ZAB is named as a setting', { timeout: 240_000 }, async () => {
   const study = await studyInProcess('--faults leader-silent --members 3 --protocols multi-paxos,zab --same-timers --seeds 16');
-  expect(judged(study)).toMatchObject([{ judgment: { best: [{ name: 'ZAB' }] }, cause: { kind: 'a setting' } }]);
+  expect(judged(study)).toMatchObject([{ judgment: { best: [{ name: 'ZAB' }] }, causes: [{ kind: 'a setting' }] }]);
 });
 
 test('takes the workload and a fault of a config, at a rate', { timeout: 240_000 }, async () => {

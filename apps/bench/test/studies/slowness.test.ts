@@ -44,7 +44,7 @@ function studyOf(...slowness: readonly SlownessFigures[]) {
 function rendered(...slowness: readonly SlownessFigures[]): string[] {
   const document = reportDocument({ study: studyOf(...slowness) });
   const texts = [terminalReport(document, 120), markdownReport(document), htmlReport(document)];
-  return texts.map((text) => text.replaceAll(/[\s|:]+/gu, ' '));
+  return texts.map((text) => text.replaceAll(/(?:[\s|:]|<\/th><td>)+/gu, ' '));
 }
 
 test.each([
@@ -56,13 +56,12 @@ test.each([
   for (const text of rendered(...times.map((healMs) => ({ medianMs: 105, healMs })))) {
     expect(text).toContain('median latency 105 ms');
     expect(text).toContain(`time to heal ${expected}`);
-    expect(text).toContain('This healing is the runtime’s');
+    expect(text).toContain('until the runtime replaces it, which works alike for every protocol');
   }
 });
 
 test('a slow leader does not score 100 %, but a slow follower does', () => {
-  const cellOf = (slowness: SlownessFigures) =>
-    faultMaps({ faults: studyOf(slowness), measured: undefined, exact: undefined })[0]?.rows[0]?.cells[0];
+  const cellOf = (slowness: SlownessFigures) => faultMaps({ faults: studyOf(slowness) })[0]?.rows[0]?.cells[0];
   expect(cellOf({ medianMs: 360, healMs: 6500 })).toMatchObject({ text: 'slow', level: 2 });
   expect(cellOf({ medianMs: 360, healMs: null })).toMatchObject({ text: 'slow', level: 3 });
   expect(cellOf({ medianMs: 6 })).toMatchObject({ text: '100\u00A0%', level: 0 });
@@ -73,7 +72,7 @@ test.each([
   [0.7, 3],
 ])('a share of %d is painted at level %i', (availability, level) => {
   const faults = studyOf({ availability, pauseMs: 900 } as SlownessFigures);
-  expect(faultMaps({ faults, measured: undefined, exact: undefined })[0]?.rows[0]?.cells[0]?.level).toBe(level);
+  expect(faultMaps({ faults })[0]?.rows[0]?.cells[0]?.level).toBe(level);
 });
 
 test('a result without the figures of slowness is rendered without them', () => {

@@ -10,6 +10,7 @@ import { injectedBugNamed } from '../injected-bugs/catalogue.ts';
 import { detectInjectedBug } from '../injected-bugs/detect.ts';
 import { asideFirst, detectAsideFirst } from '../lifecycle/lifecycle-bugs.ts';
 import { nodeCrc32 } from '../node-crc32.ts';
+import { resolveLimits } from '@quorate/server/internal';
 import { benchSystems, partsAt, systemProtocol } from '../view/bench-systems.ts';
 import { protocolNamed } from '../protocols.ts';
 import type { SeedReport } from '../run-seed.ts';
@@ -46,7 +47,8 @@ async function performScenario({ config, isParts, protocol: name, scenario, unti
     const protocol =
       system === undefined ? (await configAt(config)).fuzzer.protocolNamed(name) : await systemProtocol(name, system, scenario);
     invariant(protocol !== undefined, 'the protocol name must have been validated with the config');
-    return { kind: 'scenario', recording: runScenario(scenario, protocol, { untilMs, crc32: nodeCrc32 }) };
+    const limits = system?.limits && resolveLimits(system.limits, scenario.timeout);
+    return { kind: 'scenario', recording: runScenario(scenario, protocol, { untilMs, limits, crc32: nodeCrc32 }) };
   } catch (error) {
     // Other errors are bugs, which the pool reports with their stack.
     if (!(error instanceof ConsensusError)) throw error;

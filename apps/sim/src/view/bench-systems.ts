@@ -16,10 +16,10 @@ export async function benchSystems(path: string): Promise<Readonly<Record<string
   return isObject(systems) ? (systems as Record<string, Parts>) : undefined;
 }
 
-/** Returns the names of the systems with a core or codec of their own. The others run like one of the built-in lanes. */
+/** Returns the names of the systems with a core, a codec or limits of their own. The others run like one of the built-in lanes. */
 export function ownSystems(systems: Readonly<Record<string, Parts>>): readonly string[] {
   const isOwn = (parts: Parts | null | undefined): boolean =>
-    typeof (parts?.core ?? '') !== 'string' || parts?.codec !== undefined;
+    typeof (parts?.core ?? '') !== 'string' || parts?.codec !== undefined || parts?.limits !== undefined;
   return Object.entries(systems).flatMap(([name, parts]) => (isOwn(parts) ? [name] : []));
 }
 

@@ -21,7 +21,7 @@ test.skipIf(skipsWine /* needs Wine */)(
 
     const read = (name: string): string => readFileSync(join(wine.folder, name), 'utf8');
     const { cells, failovers, notMeasured } = JSON.parse(read('report.json')) as BenchResult;
-    expect(notMeasured).toEqual([{ what: 'failure detectors', why: 'disabled by --detector-seconds 0' }]);
+    expect(notMeasured).toEqual([{ what: 'failure detectors', why: 'not part of this run; --detector-seconds 30 adds them' }]);
     for (const protocol of ['raft', 'multi-paxos', 'zab']) {
       const rates = cells.filter(({ system }) => system.protocol === protocol).map((cell) => cell.operationsPerSecond.median);
       expect(rates.length, `${protocol} has puts and locks`).toBeGreaterThanOrEqual(2);

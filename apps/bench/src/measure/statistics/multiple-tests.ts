@@ -14,7 +14,7 @@ export type Judgement = 'different' | 'no-difference' | 'too-few-rounds';
  */
 const mainRate = 0.032;
 const otherRate = 0.008;
-const virtualRate = 0.008;
+export const virtualRate = 0.008;
 
 /**
  * Judges all comparisons of a report together, by Holm's method (1979). However many there are, and however they depend on each

@@ -8,9 +8,7 @@ export interface Contest {
   readonly ratios: readonly Ratio[];
 }
 
-/**
- * Ranks cells, best first. A cell shares the current rank if it does not differ significantly from the first cell with that rank.
- */
+/** Ranks cells, best first. The figures only order the cells that share a rank. */
 export function rank({ cells, metric, ratios }: Contest): readonly RankedCell[] {
   const better = metric === 'operationsPerSecond' ? -1 : 1;
   const ordered = [...cells].sort((a, b) => better * (a.figure - b.figure));
@@ -21,26 +19,19 @@ export function rank({ cells, metric, ratios }: Contest): readonly RankedCell[] 
   );
 }
 
-/** Ranks cells that are already in order, best first. */
+/**
+ * Ranks cells, and keeps the given order within a rank. A cell's rank is one more than the number of cells that beat it, directly or
+ * through others. So a cell is always behind one that beats it, even if a third cell differs from neither.
+ */
 export function rankInOrder(ids: readonly string[], metric: RatioMetric, ratios: readonly Ratio[]): readonly RankedCell[] {
-  const ranked: RankedCell[] = [];
-  let opener: RankedCell | undefined;
-  for (const [i, id] of ids.entries()) {
-    const shares = opener !== undefined && differ(ratios, { metric, one: opener.cell, other: id }) === false;
-    const next: RankedCell = { cell: id, place: shares && opener !== undefined ? opener.place : i + 1 };
-    if (!shares) opener = next;
-    ranked.push(next);
-  }
-  return ranked;
-}
-
-function differ(
-  ratios: readonly Ratio[],
-  { metric, one, other }: { metric: RatioMetric; one: string; other: string },
-): boolean | undefined {
-  const ratio = ratios.find(
-    ({ metric: of, ...pair }) =>
-      of === metric && ((pair.of === one && pair.to === other) || (pair.of === other && pair.to === one)),
-  );
-  return ratio === undefined ? undefined : ratio.verdict === 'higher' || ratio.verdict === 'lower';
+  const [better, worse] = metric === 'operationsPerSecond' ? ['higher', 'lower'] : ['lower', 'higher'];
+  const own = ratios.filter((ratio) => ratio.metric === metric && ids.includes(ratio.of) && ids.includes(ratio.to));
+  const winnersOver = (id: string): string[] =>
+    own.flatMap(({ of, to, verdict }) => (to === id && verdict === better ? [of] : of === id && verdict === worse ? [to] : []));
+  const placeOf = (id: string): number => {
+    const reached = new Set([id]);
+    for (const one of reached) for (const winner of winnersOver(one)) reached.add(winner);
+    return reached.size;
+  };
+  return ids.map((cell) => ({ cell, place: placeOf(cell) })).toSorted((a, b) => a.place - b.place);
 }

@@ -10,6 +10,7 @@ import { measuredPauseSentence, pauseQuestion } from './pause.ts';
 import { regionsQuestion, regionsSentence } from './regions.ts';
 import { latencyQuestion, speedQuestion, speedSentence } from './speed.ts';
 import { faultMaps } from './under-faults.ts';
+import { loadBlocks } from './under-load.ts';
 import { headline, termsText } from './headline.ts';
 import { disturbedSentence } from './inconclusive.ts';
 
@@ -25,10 +26,14 @@ export function answerSection(source: AnswerSource, whole: AnswerSource['measure
   const first =
     faults === undefined || faults.systems.length === 0
       ? []
-      : [...lesson([...headline(all), ...speed], true), ...faultMaps(source), prose(termsText(faults)), ...choices];
-  const questions = [speedQuestion, latencyQuestion, costQuestion, pauseQuestion, regionsQuestion].flatMap(
-    (ask) => ask(all) ?? [],
-  );
+      : [
+          ...lesson([...headline(all), ...speed], true),
+          ...faultMaps(source, isFolded(source) ? 'differing' : 'all'),
+          ...(isFolded(source) ? [] : [prose(termsText(faults))]),
+          ...choices,
+        ];
+  const asked = [speedQuestion, ...(isFolded(source) ? [] : furtherQuestions), regionsQuestion];
+  const questions = [...loadBlocks(source.load), ...asked.flatMap((ask) => ask(all) ?? [])];
   const pictures = first.length === 0 ? [...questions, ...choices] : questions;
   if (first.length + pictures.length === 0) return undefined;
   const sentences = [
@@ -50,6 +55,24 @@ export function answerSection(source: AnswerSource, whole: AnswerSource['measure
     ...(source.measured?.interrupted === true ? [prose('The run was interrupted, so these results are incomplete.')] : []),
   ];
   return { id: answerId, heading: 'Summary', brief: true, blocks };
+}
+
+const furtherQuestions = [latencyQuestion, costQuestion, pauseQuestion];
+
+/** True for the first look at the built-in protocols, which has so many figures that the summary keeps only those that differ. */
+function isFolded({ measured, exact, faults }: AnswerSource): boolean {
+  return measured !== undefined && exact !== undefined && faults !== undefined;
+}
+
+/** Builds the sections with what the summary of a first look leaves out. */
+export function foldedSections(source: AnswerSource, whole: AnswerSource['measured']): readonly Section[] {
+  if (source.faults === undefined || !isFolded(source)) return [];
+  const maps = [...faultMaps(source, 'others'), prose(termsText(source.faults))];
+  const questions = furtherQuestions.flatMap((ask) => ask({ ...source, measured: whole }) ?? []);
+  return [
+    { id: 'other-faults', heading: 'Faults under which no system beats another', brief: true, blocks: maps },
+    { id: 'further-figures', heading: 'Latency, the cost of a write, and failover', brief: true, blocks: questions },
+  ];
 }
 
 function lesson(sentences: readonly string[], isAnswer = false): readonly Block[] {

@@ -1,5 +1,6 @@
 import type { BenchResult } from '../result/bench-result.ts';
 import type { FaultStudy } from '../result/fault-study.ts';
+import type { SimulatedLoad } from '../result/load-curve.ts';
 import type { SimulatedSystems } from '../result/simulated-systems.ts';
 import type { MeasuredVariant, SimulatedAnswers } from '../../studies/simulated/simulated-result.ts';
 import { medianInterval } from '../../measure/statistics/median-interval.ts';
@@ -16,6 +17,7 @@ export interface AnswerSource {
   /** The systems of a config in virtual time. */
   readonly systems?: SimulatedSystems | undefined;
   readonly faults?: FaultStudy | undefined;
+  readonly load?: SimulatedLoad | undefined;
 }
 
 /** Builds a bar with a protocol's name and color. */

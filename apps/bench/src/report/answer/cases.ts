@@ -7,12 +7,14 @@ import { defaultRows } from './answer-source.ts';
 import type { AnswerSource } from './answer-source.ts';
 import { causeOf } from './causes.ts';
 import type { Cause } from './causes.ts';
+import { loadCases } from './under-load.ts';
+import { meanLatencyMs } from './regions.ts';
 import { judge, shorter } from './judge.ts';
-import type { Contender, Measure, Outcome, Situation } from './judge.ts';
+import type { Contender, Defeat, Measure, Outcome, Situation } from './judge.ts';
 import { sizesOf } from '../result/fault-study.ts';
 
-/** A situation in which systems were compared. A fault has its row, and a difference its cause if that is known. */
-export type Case = Situation & Outcome & { readonly row?: FaultRow; readonly cause?: Cause | undefined };
+/** A situation in which systems were compared. A fault has its row, and the causes that are known for its defeats. */
+export type Case = Situation & Outcome & { readonly row?: FaultRow; readonly causes?: readonly (Defeat & Cause)[] };
 
 const pause = shorter('The longest pause is', 20);
 const latency = { ...shorter('A write takes', 0), isExact: true };
@@ -30,8 +32,12 @@ const faultMeasures: readonly (readonly [keyof FaultFigures, Measure])[] = [
 ];
 
 /** Judges every situation for which virtual time has figures of at least two systems. */
-export function casesOf({ exact, systems, faults }: AnswerSource): readonly Case[] {
-  const others = [...(exact === undefined ? [] : protocolCases(exact)), ...(systems === undefined ? [] : systemCases(systems))];
+export function casesOf({ exact, systems, faults, load }: AnswerSource): readonly Case[] {
+  const others = [
+    ...(exact === undefined ? [] : protocolCases(exact)),
+    ...(systems === undefined ? [] : systemCases(systems)),
+    ...(load === undefined ? [] : loadCases(load)),
+  ];
   if (faults === undefined) return judge(others.filter(({ need }, i) => others.findIndex((one) => one.need === need) === i));
   // The study has the only figures for faults. The other figures are exact, and so add no chance of an error.
   return [...faultCases(faults), ...judge(others.filter(({ need }) => need !== killed && need !== silent))];
@@ -53,7 +59,13 @@ export function faultCases(study: FaultStudy): readonly (Case & { readonly row: 
     })),
   });
   const cases = judge(study.faults.filter(({ cells }) => cells.length > 1).map(situationOf));
-  return cases.map((one) => ({ ...one, cause: one.judgment && causeOf(study, one.row, one.judgment) }));
+  return cases.map((one) => ({
+    ...one,
+    causes: (one.judgment?.defeats ?? []).flatMap((defeat) => {
+      const cause = causeOf(study, one.row, defeat);
+      return cause === undefined ? [] : [{ ...defeat, ...cause }];
+    }),
+  }));
 }
 
 /** Returns the style slot of a system: that of its protocol, unless the systems come from a config. */
@@ -72,17 +84,22 @@ function protocolCases({ commits, failovers, regions, settings }: SimulatedAnswe
   const writes = defaultRows(commits.filter(({ together }) => together === 1)).map(({ protocol, commitDelays }) =>
     contender(protocol, [commitDelays.measured * settings.delayMs]),
   );
-  const placed = new Map<string, Contender>();
-  for (const row of regions.placements) {
-    const name = variantName(row);
-    const meanMs = row.clients.reduce((sum, { measuredMs }) => sum + measuredMs, 0) / row.clients.length;
-    placed.set(name, { name, slot: protocolSlot(row.protocol), values: [Math.min(meanMs, ...(placed.get(name)?.values ?? []))] });
-  }
+  // The chart has a bar for each region of the leader, so each of them counts.
+  const placed = regions.names.map((leader) => ({
+    measure: { ...latency, subject: `With the leader in ${leader}, a write takes` },
+    contenders: regions.placements
+      .filter((row) => row.leader === leader)
+      .map((row) => ({
+        name: variantName(row).replace(', ', ' · '),
+        slot: protocolSlot(row.protocol),
+        values: [meanLatencyMs(row)],
+      })),
+  }));
   return [
-    ...caseOf('No fault', writes, latency),
+    ...caseOf('A single write, without a fault', writes, latency),
     ...caseOf(killed, pauses('killed'), pause),
     ...caseOf(silent, pauses('power lost'), pause),
-    ...caseOf('Members in five regions', [...placed.values()], latency),
+    { need: 'Members in five regions', figures: placed },
   ];
 }
 

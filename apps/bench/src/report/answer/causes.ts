@@ -1,6 +1,6 @@
 import { duration } from '../format.ts';
 import type { FaultRow, FaultStudy, FaultSystem } from '../result/fault-study.ts';
-import type { Contender, Judgment } from './judge.ts';
+import type { Defeat } from './judge.ts';
 
 /** Why systems differ under a fault. */
 export interface Cause {
@@ -54,31 +54,29 @@ export const notes: readonly Note[] = [
   },
 ];
 
-/** Explains a difference. Returns undefined if no cause is known. */
-export function causeOf({ systems, settings }: FaultStudy, row: FaultRow, judgment: Judgment): Cause | undefined {
+/** Explains why one system beats another, from the facts and figures of those two alone. Returns undefined if no cause is known. */
+export function causeOf({ systems, settings }: FaultStudy, row: FaultRow, defeat: Defeat): Cause | undefined {
   const { members = settings.members } = row;
-  const among = (some: readonly Contender[]): FaultSystem[] =>
-    systems.filter(({ name }) => some.some((one) => one.name === name));
-  const [best, behind] = [among(judgment.best), among(judgment.behind)];
+  const [winner, loser] = [defeat.winner, defeat.loser].map((wanted) => systems.find(({ name }) => name === wanted));
+  if (winner === undefined || loser === undefined) return undefined;
   const note = notes.find(({ fault, ...own }) => {
     const isBehind = ({ protocol = '' }: FaultSystem): boolean => own.behind.includes(protocol);
-    const applies = own.kind === 'the protocol' || behind.every(({ isBuiltIn }) => isBuiltIn);
-    return (
-      fault === row.name && members >= Math.min(...own.members) && applies && behind.every(isBehind) && !best.every(isBehind)
-    );
+    const applies = own.kind === 'the protocol' || loser.isBuiltIn === true;
+    return fault === row.name && members >= Math.min(...own.members) && applies && isBehind(loser) && !isBehind(winner);
   });
   if (note !== undefined) return { kind: note.kind, text: note.text };
   const toleranceOf = ({ terms }: FaultSystem): number =>
     terms?.find((one) => one.members === members)?.toleranceMs ?? Number.NaN;
-  const [shortMs, longMs] = [Math.min(...best.map(toleranceOf)), Math.min(...behind.map(toleranceOf))];
+  const [shortMs, longMs] = [toleranceOf(winner), toleranceOf(loser)];
   // A timer can explain only a pause that is about as long as the timer.
-  const hasWaited = row.cells.some(({ runs }) => runs.some(({ pauseMs, elections }) => elections > 0 && pauseMs > shortMs / 2));
+  const runs = row.cells.find(({ system }) => system === loser.name)?.runs ?? [];
+  const hasWaited = runs.some(({ pauseMs, elections }) => elections > 0 && pauseMs > shortMs / 2);
   if (longMs > 1.1 * shortMs && hasWaited)
     return {
       kind: 'a setting',
       text: `The systems wait for a silent leader for different times: ${duration(shortMs)} against ${duration(longMs)}.`,
     };
-  if (behind.every(({ protocol }) => protocol !== undefined && best.some((other) => other.protocol === protocol)))
+  if (loser.protocol !== undefined && loser.protocol === winner.protocol)
     return { kind: 'a setting', text: 'The same protocol does better with other options or parts.' };
   return undefined;
 }

@@ -22,8 +22,10 @@ export function headline({ faults: study, measured }: AnswerSource): readonly st
   const behind = names.flatMap((name) => (lostBy(name, cases).length === 0 ? [] : `${name} in ${lostBy(name, cases).length}`));
   const tally = [
     `In virtual time ${listed(names)} behave alike in ${alike} of ${counted(cases.length, 'fault scenario')}.`,
-    ...(behind.length === 0 ? [] : [`Another system beats ${listed(behind)}.`]),
-    ...(open === 0 ? [] : [`More seeds are needed to decide ${whole(open)}.`]),
+    ...(behind.length === 0
+      ? []
+      : [`They differ in ${cases.length - alike - open}; of those, another system beats ${listed(behind)}.`]),
+    ...(open === 0 ? [] : [`More seeds are needed to decide the remaining ${open === 1 ? 'one' : whole(open)}.`]),
   ];
   return [...advised, tally.join(' ')];
 }

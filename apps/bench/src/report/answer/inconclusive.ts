@@ -22,6 +22,8 @@ export function inconclusiveText(result: BenchResult): string | undefined {
       : `This run was too short or too noisy to show that speeds are alike: a difference of ${most} may have gone unnoticed. Use more --repeats, on an idle machine.`;
   }
   const rounds = counted(Math.min(...open.map(({ pairs }) => pairs)), 'round');
+  if (contests.flatMap(speedRatios).some(({ verdict }) => verdict !== 'not-ranked'))
+    return `Some systems were compared in only ${rounds}, which cannot show whether they are faster.`;
   if (
     result.cells.every(
       ({ system }) => system.name === undefined && (system.product !== 'quorate' || system.transport === 'tcp'),

@@ -1,5 +1,5 @@
 import { median } from '../../measure/statistics/median.ts';
-import { judgeSeeds } from '../../measure/statistics/multiple-tests.ts';
+import { judgeSeeds, virtualRate } from '../../measure/statistics/multiple-tests.ts';
 import { unpairedRatio } from '../../measure/statistics/unpaired-ratio.ts';
 import { duration, listed } from '../format.ts';
 
@@ -21,14 +21,22 @@ export interface Contender {
   readonly values: readonly number[];
 }
 
-/** A situation, and the figures by which systems are compared in it. The first figure that differs decides. */
+/** A situation, and the figures by which systems are compared in it, the most important first. */
 export interface Situation {
   readonly need: string;
   readonly figures: readonly { readonly measure: Measure; readonly contenders: readonly Contender[] }[];
 }
 
-/** The systems that no other beats, the others, and a sentence with the figures of all. */
+/** One system beats another, in this figure. */
+export interface Defeat {
+  readonly winner: string;
+  readonly loser: string;
+  readonly measure: Measure;
+}
+
+/** The defeats in a situation, the systems without and with one, and sentences with the figures of all. */
 export interface Judgment {
+  readonly defeats: readonly Defeat[];
   readonly best: readonly Contender[];
   readonly behind: readonly Contender[];
   readonly reason: string;
@@ -49,40 +57,72 @@ export function shorter(subject: string, leastMs: number): Measure {
 }
 
 /**
- * Judges all situations of a report together. One system beats another if their medians differ by enough to matter, and Mann and Whitney's
- * test finds a difference after the correction for all comparisons.
+ * Judges all situations of a report together. Every pair of systems is judged by its own figures alone. One beats the other if their
+ * medians differ by enough to matter, and Mann and Whitney's test finds a difference. The first figure that passes the test chooses the
+ * winner. The other comparisons enter only through the correction for their number, which can withhold a verdict, but not turn it.
  */
 export function judge<Given extends Situation>(situations: readonly Given[]): readonly (Given & Outcome)[] {
-  const pairs = situations.flatMap(({ figures }) => figures.flatMap(pairsOf));
-  const verdicts = judgeSeeds(pairs.filter(({ figure }) => figure.measure.isExact !== true));
-  return situations.map((situation) => {
-    const apart = pairs.filter(({ figure, worse }) => worse !== undefined && situation.figures.includes(figure));
-    const proven = apart.filter((pair) => (verdicts.get(pair) ?? 'different') === 'different');
-    const figure = proven[0]?.figure;
-    if (figure === undefined) return { ...situation, judgment: undefined, isOpen: apart.length > 0 };
-    const behind = figure.contenders.filter((one) => proven.some(({ worse }) => worse === one));
-    const best = figure.contenders.filter((one) => !behind.includes(one));
-    return { ...situation, judgment: { best, behind, reason: reasonOf(figure.measure, [...best, ...behind]) }, isOpen: false };
+  const tests = situations.map(({ figures }) => figures.flatMap(testsOf));
+  const verdicts = judgeSeeds(tests.flat().filter(({ measure }) => measure.isExact !== true));
+  return situations.map((situation, i) => {
+    const gaps = (tests[i] ?? []).flatMap((test) => (test.gap ? [{ ...test.gap, test }] : []));
+    const passing = gaps.filter(({ test }) => test.measure.isExact === true || test.p <= virtualRate);
+    const proven = passing.filter(
+      (gap) =>
+        (verdicts.get(gap.test) ?? 'different') === 'different' &&
+        passing.find((first) => isSamePair(first, gap))?.winner === gap.winner,
+    );
+    const defeats = proven
+      .filter((gap) => proven.find((first) => isSamePair(first, gap)) === gap)
+      .map(({ winner, loser, test }) => ({ winner, loser, measure: test.measure }));
+    if (defeats.length === 0) return { ...situation, judgment: undefined, isOpen: gaps.length > 0 };
+    return { ...situation, judgment: judgmentOf(situation, defeats, gaps), isOpen: false };
   });
 }
 
-type Figure = Situation['figures'][number];
-type Pair = ReturnType<typeof unpairedRatio> & { readonly figure: Figure; readonly worse: Contender | undefined };
+type Gap = Pick<Defeat, 'winner' | 'loser'>;
+/** `gap` is present if the medians differ by enough to matter. */
+type Test = ReturnType<typeof unpairedRatio> & { readonly measure: Measure; readonly gap: Gap | undefined };
 
-function pairsOf(figure: Figure): readonly Pair[] {
-  const { measure, contenders } = figure;
+function isSamePair(a: Gap, b: Gap): boolean {
+  return (a.winner === b.winner && a.loser === b.loser) || (a.winner === b.loser && a.loser === b.winner);
+}
+
+function testsOf({ measure, contenders }: Situation['figures'][number]): readonly Test[] {
   const beats = (a: readonly number[], b: readonly number[]): boolean => measure.isBetter(median(a), median(b));
+  const gapOf = (a: Contender, b: Contender): Gap | undefined =>
+    beats(a.values, b.values) ? { winner: a.name, loser: b.name } : undefined;
   return contenders.flatMap((a, i) =>
     contenders.slice(i + 1).flatMap((b) => {
       // A pair is no test if even the halves of its pooled values are alike. That rule does not look at which system has which value, so
       // it keeps the error rate (Tarone, 1990).
-      const low = [...a.values, ...b.values].toSorted((x, y) => x - y);
-      const high = low.splice(a.values.length);
-      if (!beats(low, high) && !beats(high, low)) return [];
-      const worse = beats(a.values, b.values) ? b : beats(b.values, a.values) ? a : undefined;
-      return [{ figure, worse, ...unpairedRatio(a.values, b.values) }];
+      const pooled = [...a.values, ...b.values].toSorted((x, y) => x - y);
+      const canDiffer = [a, b].some(({ values: { length } }) => {
+        const [low, high] = [pooled.slice(0, length), pooled.slice(length)];
+        return beats(low, high) || beats(high, low);
+      });
+      return canDiffer ? [{ measure, gap: gapOf(a, b) ?? gapOf(b, a), ...unpairedRatio(a.values, b.values) }] : [];
     }),
   );
+}
+
+function judgmentOf({ figures }: Situation, defeats: readonly Defeat[], gaps: readonly Gap[]): Judgment {
+  const isBeaten = ({ name }: Contender): boolean => defeats.some(({ loser }) => loser === name);
+  const all = [...new Map(figures.flatMap(({ contenders }) => contenders.map((one) => [one.name, one]))).values()];
+  const best = all.filter((one) => !isBeaten(one));
+  const sentences = figures
+    .filter(({ measure }) => defeats.some((defeat) => defeat.measure === measure))
+    .map(({ measure, contenders }) =>
+      reasonOf(
+        measure,
+        contenders.toSorted((a, b) => Number(isBeaten(a)) - Number(isBeaten(b))),
+      ),
+    );
+  const doubtful = best.flatMap(({ name }) =>
+    gaps.some((gap) => gap.loser === name && !defeats.some((defeat) => isSamePair(defeat, gap))) ? [name] : [],
+  );
+  if (doubtful.length > 0) sentences.push(`More seeds are needed to judge ${listed(doubtful)}.`);
+  return { defeats, best, behind: all.filter(isBeaten), reason: sentences.join(' ') };
 }
 
 function reasonOf({ subject, text }: Measure, ordered: readonly Contender[]): string {

@@ -21,7 +21,8 @@ export function regionsQuestion({ exact }: AnswerSource): Question | undefined {
       slot: protocolSlot('multi-paxos'),
     }),
   ];
-  return { kind: 'question', question: 'Across five regions, how long does a write take with the leader in…', groups };
+  const note = 'The smaller quorum has a price: an election then needs four of the five members, so only one may fail.';
+  return { kind: 'question', question: 'Across five regions, how long does a write take with the leader in…', groups, note };
 }
 
 interface Placements {
@@ -35,14 +36,19 @@ function placementBars(regions: RegionsResult, { label, isMeant, slot }: Placeme
   return { label, source: 'exact', unit: 'ms', bars };
 }
 
-/** Mean latency over the clients of all regions, for each region that may lead. */
+/** Returns the mean latency over the clients of all regions. */
+export function meanLatencyMs({ clients }: PlacementRow): number {
+  return clients.reduce((sum, { measuredMs }) => sum + measuredMs, 0) / clients.length;
+}
+
+/** Returns the mean latency for each region that may lead. */
 function meansOf(
   { names, placements }: RegionsResult,
   isMeant: (row: PlacementRow) => boolean,
 ): readonly { readonly leader: string; readonly ms: number }[] {
   return names.map((leader) => {
     const rows = placements.filter((row) => row.leader === leader && isMeant(row));
-    const means = rows.map(({ clients }) => clients.reduce((sum, { measuredMs }) => sum + measuredMs, 0) / clients.length);
+    const means = rows.map(meanLatencyMs);
     return { leader, ms: median(means) };
   });
 }

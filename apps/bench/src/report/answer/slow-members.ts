@@ -5,7 +5,7 @@ import type { SlownessFigures } from '../result/fault-study.ts';
 
 /** The note of a heat map that has a slow leader. */
 export const healingNote =
-  'A slow leader delays every write, so its cell says “slow” in place of 100\u00A0%. For a slow member, a cell adds the median latency until the fault is healed, and for a slow leader the time until another member leads. This healing is the runtime’s, and the same for every protocol; a protocol alone keeps a slow leader. Reproductions of papers run without it.';
+  'A slow leader delays every write until the runtime replaces it, which works alike for every protocol.';
 
 /** Returns the times to heal in ascending order. It is infinite for a run that did not heal. */
 export function healTimes(runs: readonly SlownessFigures[]): readonly number[] {

@@ -12,8 +12,14 @@ import { healingNote, healText, healTimes, latencyText } from './slow-members.ts
 /** Below this share of a fault's time, writes have in effect stopped. */
 export const stoppedShare = 0.1;
 
-/** Builds a heat map of systems and faults for each size of the cluster. */
-export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
+/**
+ * Builds a heat map of systems and faults for each size of the cluster. It has all faults, those in which one system beats another,
+ * or the others. The faults of a single system count as the former.
+ */
+export function faultMaps(
+  { faults: study }: Pick<AnswerSource, 'faults'>,
+  shown: 'all' | 'differing' | 'others' = 'all',
+): readonly HeatMap[] {
   if (study === undefined || study.systems.length === 0) return [];
   const { settings, systems, faults } = study;
   const { seeds, playground, config, workload, rate: offered = defaultRate } = settings;
@@ -22,26 +28,30 @@ export function faultMaps({ faults: study }: AnswerSource): readonly HeatMap[] {
   const cellOf = (row: FaultRow, name: string, column: number): HeatCell | undefined => {
     const cell = row.cells.find(({ system }) => system === name);
     if (cell === undefined) return undefined;
-    const { judgment, cause } = cases.find((one) => one.row === row) ?? {};
+    const { judgment, causes: all = [] } = cases.find((one) => one.row === row) ?? {};
+    const causes = all.filter(({ loser }) => loser === name);
     const isBehind = judgment?.behind.some((one) => one.name === name) === true;
-    const text = [row.text, (isBehind && cause?.text) || []].flat().join(' ');
+    const text = [row.text, ...new Set(causes.map((cause) => cause.text))].join(' ');
     const run = cell.timeline && {
       id: `run-${faults.indexOf(row)}-${column}`,
       heading: `${row.label}: ${name}, ${row.members} members, seed ${cell.timeline.seed}`,
       blocks: [prose(text), ...timelineBlocks(cell.timeline, name, slotIn(study, name))],
     };
-    const behind = isBehind ? (cause?.kind.split(' ')[1] ?? 'cause unknown') : undefined;
+    const kinds = [...new Set(causes.map(({ kind }) => kind.split(' ')[1] ?? ''))].toSorted();
+    const behind = isBehind ? kinds.join(', ') || 'cause unknown' : undefined;
     return { ...heatFigures(cell, isOwnLoad), url: `${playground}#${cell.link}`, behind, run };
   };
   const port = /^http:\/\/(?:127\.0\.0\.1|localhost):(\d+)\/?$/u.exec(playground)?.[1];
   const command = `npx quorate-sim view --port ${port}${config === undefined ? '' : ` --config ${config}`}`;
-  const note = `Each cell has the share of the fault’s time outside of pauses above ${exactMs(outageMs)}, and the longest pause${isOwnLoad ? `, the throughput at ${rate(offered)} offered, and the latency` : ''}: medians of ${counted(seeds, 'seed')} in virtual time. Darker is worse. ▼ marks a system that another beats. On the page, a cell opens its median run.`;
-  const hasSlowMember = faults.some(({ cells }) => cells.some(({ runs }) => latencyText(runs) !== ''));
-  return sizesOf(study).map((size, position) => ({
+  const note = `A cell has the share of the time without a pause above ${exactMs(outageMs)}, and the longest pause${isOwnLoad ? `, the throughput at ${rate(offered)} offered, and the latency` : ''}: medians of ${counted(seeds, 'seed')} in virtual time. ▼ marks a system that another beats.`;
+  const differs = (row: FaultRow): boolean => systems.length === 1 || cases.some((one) => one.row === row && one.judgment);
+  const kept = faults.filter((row) => shown === 'all' || differs(row) === (shown === 'differing'));
+  const hasSlowMember = kept.some(({ cells }) => cells.some(({ runs }) => latencyText(runs) !== ''));
+  return sizesOf({ ...study, faults: kept }).map((size, position) => ({
     kind: 'heat-map',
     question: `${workload === undefined ? 'Do writes' : `Does ${workload}`} go on under faults, with ${size} members${faults[0]?.leader === undefined ? '' : ` led from ${faults[0].leader}`}?`,
     columns: systems.map(({ name }) => name),
-    rows: faults
+    rows: kept
       .filter(({ members = settings.members }) => members === size)
       .map((row) => ({
         label: row.label,

@@ -56,7 +56,7 @@ function realPart(baseline: BenchResult, result: BenchResult): Part & { readonly
   const [before, after] = [fieldsOf(baseline.calibration), fieldsOf(result.calibration)];
   const calibration = figureTable('The calibration, measured once in each run', before, after);
   const method = prose(
-    'The runs did not alternate, so a change in the machine’s speed between them looks like a change of the systems. The verdicts allow for the number of figures; each interval holds for its figure alone.',
+    'The runs did not alternate, so a change in the machine’s speed between them looks like a change of the systems. A ratio is the median over all pairs of rounds, so it need not be the quotient of the two medians. The verdicts allow for the number of figures; each interval holds for its figure alone.',
   );
   const alone =
     unmatched.length === 0 ? [] : [`${counted(unmatched.length, 'cell is', 'cells are')} in only one of the results.`];

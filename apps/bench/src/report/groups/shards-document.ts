@@ -1,5 +1,6 @@
 import { at } from '@quorate/interface';
 import { median } from '../../measure/statistics/median.ts';
+import { whyNoQuotient } from '../quotients.ts';
 import { minRounds, typicalRatio } from '../../measure/statistics/paired-ratio.ts';
 import { threeRegions } from '../../studies/simulated/regions.ts';
 import { prose } from '../document.ts';
@@ -65,7 +66,7 @@ function processSection({ plan, processes }: ShardStudy): Section {
           ];
         }),
     ),
-    prose('Figures are medians of the rounds, and ratios are to a write into one partition.'),
+    prose(`Figures are medians of the rounds, and ratios are to a write into one partition. ${whyNoQuotient}`),
     ...protocolTable('SIGKILL of a node during transfers, one trial', callColumns, processes, ({ kill }) =>
       kill ? [callCells(kill)] : [],
     ),

@@ -126,6 +126,7 @@ details .scroll{margin-top:.4rem}
 .heat a:hover{text-decoration:underline}
 .h0{--h:#2a968822}.h1{--h:#e0b64a33}.h2{--h:#e0b64a77}.h3{--h:#e0763a99}.h4{--h:#9b1c1c;color:#fff}
 .heat small{display:block}
+.heat .more>*{padding-block:.1rem;border-top:0;color:var(--soft);font-size:.8rem;white-space:normal}
 @media (max-width:30rem){.heat thead th{min-width:0;padding-inline:.2rem}}
 .checks{display:grid;gap:.55rem;max-width:80ch}
 .checks li{display:flex;gap:.75rem;align-items:flex-start}

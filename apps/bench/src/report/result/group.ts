@@ -11,9 +11,7 @@ export interface Group {
   readonly ratios: readonly Ratio[];
   /** The metric that orders `ranking`. */
   readonly rankedBy: RatioMetric;
-  /**
-   * The rankable cells, best first. A cell shares a rank if it does not differ significantly from the first cell with that rank.
-   */
+  /** The rankable cells, best first. */
   readonly ranking: readonly RankedCell[];
   /** A ranking for each set of systems that differ in only one part. Absent if there is no such set. */
   readonly byPart?: readonly PartRanking[];
@@ -29,7 +27,7 @@ export interface PartRanking {
 /** A cell and its rank. */
 export interface RankedCell {
   readonly cell: string;
-  /** The rank, from 1. Cells without a significant difference have the same rank. */
+  /** One more than the number of cells that are significantly better, directly or through others. */
   readonly place: number;
 }
 

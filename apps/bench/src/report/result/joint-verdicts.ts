@@ -32,7 +32,10 @@ function rankedAgain(group: Group): Group {
   const again = (ranking: readonly RankedCell[]): readonly RankedCell[] => {
     const ids = ranking.map(({ cell }) => cell);
     const own = ratios.filter(({ metric, of, to }) => metric === rankedBy && ids.includes(of) && ids.includes(to));
-    return own.some(({ verdict }) => verdict === 'not-ranked') ? [] : rankInOrder(ids, rankedBy, own);
+    // A cell with too few rounds for any verdict has no rank, and leaves the others theirs.
+    const isJudged = (id: string): boolean =>
+      own.some(({ of, to, verdict }) => verdict !== 'not-ranked' && [of, to].includes(id));
+    return rankInOrder(ids.length === 1 ? ids : ids.filter(isJudged), rankedBy, own);
   };
   return {
     ...group,

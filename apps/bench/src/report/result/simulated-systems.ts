@@ -1,4 +1,5 @@
 import type { CallFigures } from './cell.ts';
+import type { SimulatedLoad } from './load-curve.ts';
 import type { NotMeasured } from './warning.ts';
 import type { Provenance } from './provenance.ts';
 
@@ -17,6 +18,8 @@ export interface SimulatedSystems {
   /** The one-way delay of every message. Code and disks take no time. */
   readonly delayMs: number;
   readonly rows: readonly SimulatedRow[];
+  /** The systems under rising rates. Only `--simulated` measures it, and older results lack it. */
+  readonly load?: SimulatedLoad;
   /** The systems and workloads that cannot run in virtual time, or that had a fault there. */
   readonly leftOut: readonly NotMeasured[];
 }

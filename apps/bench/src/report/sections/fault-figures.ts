@@ -54,7 +54,10 @@ export function faultFiguresSection({ settings, systems, faults }: FaultStudy): 
       keys: 3,
       rows,
     },
-    { kind: 'facts', items: [...new Map(faults.map(({ name, text }) => [name, { name, value: text }])).values()] },
+    {
+      kind: 'facts',
+      items: [...new Map(faults.map(({ name, label, text }) => [label, { name, value: `${label}. ${text}` }])).values()],
+    },
   ];
   return { id: 'under-faults', heading: 'Under faults', brief: false, blocks };
 }

@@ -3,6 +3,7 @@ import type { Block, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { duration, plain, ratioText } from '../format.ts';
 import { cellNamed, flaggedName, isFlawed, systemNames } from '../systems.ts';
+import { whyNoQuotient } from '../quotients.ts';
 import { minRounds } from '../../measure/statistics/paired-ratio.ts';
 import { boundsColumn } from './bounds.ts';
 
@@ -31,7 +32,12 @@ export function lockHandoverSection(result: BenchResult): Section | undefined {
     return [{ kind: 'table', caption: `Hand-over: ${text}`, columns: names, rows }];
   });
   if (tables.length === 0) return undefined;
-  return { id: 'hand-over', heading: 'Locks under contention', brief: true, blocks: [prose(explanation), ...tables] };
+  return {
+    id: 'hand-over',
+    heading: 'Locks under contention',
+    brief: true,
+    blocks: [prose(`${explanation} ${whyNoQuotient}`), ...tables],
+  };
 }
 
 const explanation =

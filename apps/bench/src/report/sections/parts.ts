@@ -5,7 +5,8 @@ import type { BenchResult } from '../result/bench-result.ts';
 import type { Cell, PartNames, SystemUnderTest } from '../result/cell.ts';
 import type { Group, PartRanking } from '../result/group.ts';
 import { cellNamed, partsOf, systemNames } from '../systems.ts';
-import { rankedRows } from './throughput.ts';
+import { withQuotientNote } from '../quotients.ts';
+import { rankedRows, ratioColumn } from './throughput.ts';
 import { protocolNames, storageNames, transportNames } from '../../config/part-names.ts';
 
 /**
@@ -16,7 +17,7 @@ export function partsSection(result: BenchResult): Section | undefined {
   const own = result.cells.filter(({ system }) => system.product === 'quorate');
   const ranksOthers = result.groups.some(({ byPart }) => byPart?.some(({ part }) => part !== 'protocol'));
   if (!ranksOthers && own.every(({ system }) => system.name === undefined)) return undefined;
-  const rankings = result.groups.flatMap((group) => (group.byPart ?? []).map((one) => rankingTable(result, group, one)));
+  const rankings = result.groups.flatMap((group) => (group.byPart ?? []).flatMap((one) => rankingTable(result, group, one)));
   return {
     id: 'parts',
     heading: 'Systems and their parts',
@@ -81,7 +82,7 @@ function notes(result: BenchResult, cells: readonly Cell[]): readonly Block[] {
   return [prose(sentences.join(' '))];
 }
 
-function rankingTable(result: BenchResult, group: Group, { part, cells: ids, ranking }: PartRanking): Block {
+function rankingTable(result: BenchResult, group: Group, { part, cells: ids, ranking }: PartRanking): readonly Block[] {
   const cells = ids.flatMap((id) => cellNamed(result, id) ?? []);
   const rows = rankedRows({ ...group, ranking }, cells, ({ system, operationsPerSecond, latency }) => [
     partLabels(result, system)[part],
@@ -92,5 +93,6 @@ function rankingTable(result: BenchResult, group: Group, { part, cells: ids, ran
   const base = cells[0] && partLabels(result, cells[0].system);
   const same = Object.entries(base ?? {}).flatMap(([field, name]) => (field === part ? [] : [name]));
   const caption = `${capital(part)}s with ${listed(same)}: ${group.text}`;
-  return { kind: 'table', caption, columns: columns('rank', part, 'system', '>operations', '>p50', `>÷ ${base?.[part]}`), rows };
+  const names = columns('rank', part, 'system', '>operations', '>p50', ratioColumn(group, base?.[part] ?? ''));
+  return withQuotientNote({ kind: 'table', caption, columns: names, rows });
 }

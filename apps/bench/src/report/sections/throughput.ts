@@ -5,6 +5,7 @@ import type { Chart, LineSeries, Point } from '../chart/chart.ts';
 import type { Block, Cell, Row, Section } from '../document.ts';
 import { columns, prose } from '../document.ts';
 import { capital, duration, plain, rate, ratioText, whole } from '../format.ts';
+import { agrees, quotientMark, quotientOf, withQuotientNote } from '../quotients.ts';
 import { cellNamed, flaggedName, isFlawed, systemNames, systemSlots } from '../systems.ts';
 import { medianInterval } from '../../measure/statistics/median-interval.ts';
 import type { BoundedEstimate } from '../../measure/statistics/median-interval.ts';
@@ -50,8 +51,8 @@ function groupBlocks(result: BenchResult, group: Group): readonly Block[] {
     return [styleOf(result, cell).label, ...throughput, ...[p50Ms, p99Ms, p999Ms].map((ms) => duration(ms))];
   });
   const base = first === undefined ? '' : systemNames(result)(first.system);
-  const names = columns('rank', 'system', '>operations', `>${bounds.name}`, '>p50', '>p99', '>p99.9', `>÷ ${base}`);
-  const blocks: Block[] = [{ kind: 'table', caption: capital(group.text), columns: names, rows }];
+  const names = columns('rank', 'system', '>operations', `>${bounds.name}`, '>p50', '>p99', '>p99.9', ratioColumn(group, base));
+  const blocks = [...withQuotientNote({ kind: 'table', caption: capital(group.text), columns: names, rows })];
   const chart = intervalChart(
     { title: `Operations per second: ${group.text}`, unit: 'operations per second', format: rate },
     cells.map((cell) => ({ ...styleOf(result, cell), values: cell.repeats.map((repeat) => repeat.operationsPerSecond) })),
@@ -62,6 +63,11 @@ function groupBlocks(result: BenchResult, group: Group): readonly Block[] {
   return blocks;
 }
 
+/** Names the last column of {@link rankedRows}. A ratio is of the operations per second, unless the name says otherwise. */
+export function ratioColumn({ rankedBy }: Group, base: string): string {
+  return `>${rankedBy === 'p50Ms' ? 'p50 ' : ''}÷ ${base}`;
+}
+
 /** Returns a row for each cell, best first: its rank, what `describe` says, and its ratio to the first cell. */
 export function rankedRows(group: Group, cells: readonly MeasuredCell[], describe: (cell: MeasuredCell) => string[]): Row[] {
   const { ranking, ratios, rankedBy } = group;
@@ -70,8 +76,13 @@ export function rankedRows(group: Group, cells: readonly MeasuredCell[], describ
   return ordered.map((cell) => {
     const isShared = ranking.filter(({ place }) => place === placeOf(cell)).length > 1;
     const ratio = ratios.find(({ metric, of, to }) => metric === rankedBy && of === cell.id && to === cells[0]?.id);
+    const quotient = quotientOf(rankedBy, cell, cells[0] ?? cell);
     return {
-      cells: [`${placeOf(cell) ?? '–'}${isShared ? ' =' : ''}`, ...describe(cell), ratio === undefined ? '' : ratioCell(ratio)],
+      cells: [
+        `${placeOf(cell) ?? '–'}${isShared ? ' =' : ''}`,
+        ...describe(cell),
+        ratio === undefined ? '' : ratioCell(ratio, quotient),
+      ],
       unranked: isFlawed(cell.verdict.reasons),
     };
   });
@@ -86,8 +97,8 @@ export function styleOf(result: BenchResult, { system, verdict }: MeasuredCell):
 /**
  * Formats a ratio, and flags it if it is not significant. Unrankable cells need no flag here, because their whole row has one.
  */
-function ratioCell({ median, low, high, pairs, verdict }: Ratio): Cell {
-  const text = `${ratioText(median)}, ${boundsText(ratioText(low), ratioText(high), pairs >= minRounds)}`;
+function ratioCell({ median, low, high, pairs, verdict }: Ratio, quotient: number): Cell {
+  const text = `${ratioText(median)}${agrees(median, quotient) ? '' : quotientMark}, ${boundsText(ratioText(low), ratioText(high), pairs >= minRounds)}`;
   return verdict === 'no-difference' ? { text, flag: 'unranked' } : text;
 }
 

@@ -1,3 +1,4 @@
+import { withTrueNames } from '../../studies/faults/fault-cases.ts';
 import { answerSection } from '../answer/answer-section.ts';
 import { slownessColumns } from '../answer/slow-members.ts';
 import { listed } from '../format.ts';
@@ -8,7 +9,8 @@ import type { StudyReport } from './study-report.ts';
 
 /** The report of `quorate-bench faults`. */
 export const faultsReport: StudyReport<FaultStudy> = {
-  document(study) {
+  document(saved) {
+    const study = withTrueNames(saved);
     const names = listed(study.systems.map(({ name }) => name));
     const sections = [
       answerSection({ measured: undefined, exact: undefined, faults: study }),

@@ -40,7 +40,7 @@ export async function measureDetectors(run: BenchRun, options: DetectorOptions):
   const transport = socketTransports.includes(system.transport) ? system.transport : 'tcp';
   const load = `${workload} of ${label}, ${inFlight} in flight`;
   if (settings.detectorSeconds === 0) {
-    run.notMeasured.push({ what: 'failure detectors', why: 'disabled by --detector-seconds 0' });
+    run.notMeasured.push({ what: 'failure detectors', why: 'not part of this run; --detector-seconds 30 adds them' });
     return;
   }
   const measure = async (): Promise<void> => {

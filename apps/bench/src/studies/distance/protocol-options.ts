@@ -30,8 +30,8 @@ export async function withProtocolOptions(
     );
   const flag = protocolOptions === undefined ? '--read-lease' : '--protocol-options';
   const advice = 'Pass the options in the config.';
-  for (const { name, parts, builtIn, config } of choices.systems) {
-    if (parts.protocol !== builtIn.protocol)
+  for (const { name, parts, builtIn, config, limits = '' } of choices.systems) {
+    if (parts.protocol !== builtIn.protocol + limits)
       refuse(`E_FLAG_CONFLICT: ${flag} applies only to built-in protocols, and ${name} has its own core or codec. ${advice}`);
     if (protocolOptions === undefined) continue;
     const choose = config === undefined ? 'choose the protocol with --protocols' : 'pass them in the config';

@@ -10,7 +10,7 @@ import { ownWorkload } from '../../measure/workload/own-workload.ts';
 import { storeWorkload } from '../../measure/workload/store-workload.ts';
 import type { Operation, WorkloadSizes } from '../../measure/workload/workload.ts';
 import type { Distance, LoopSettings, ProtocolOptions } from '../../report/result/cell.ts';
-import { longestRoundTripMs, movedTo, roundTripMs } from '../../systems/distance/placement.ts';
+import { delaysAmong, longestRoundTripMs, movedTo, roundTripMs } from '../../systems/distance/placement.ts';
 import type { Times } from '../simulated/variants.ts';
 import { rounded, runExperiment } from '../virtual/experiment.ts';
 import type { Experiment } from '../virtual/experiment.ts';
@@ -51,17 +51,16 @@ export async function simulateLatency(plan: LatencyPlan): Promise<readonly numbe
     storage: fileStorage({ directory: 'data', disk: member.disk, host: member.host, reserve: false, segmentBytes: maxBytes }),
     stateMachine: workload.stateMachine(),
     stateHash: () => 0,
-    limits: { waitMs: 600_000 },
+    limits: { ...parts.limits, waitMs: 600_000 },
   });
-  const delaysOf = (sites: readonly string[]): number[][] => sites.map((a) => sites.map((b) => roundTripMs(distance, a, b) / 2));
-  const network = { delayMs: 0, distancesMs: delaysOf(distance.placement), queueBytes: 4 * maxBytes };
+  const network = { delayMs: 0, distancesMs: delaysAmong(distance, distance.placement), queueBytes: 4 * maxBytes };
   // The simulator draws the duration of a sync from one to two times its setting.
   const setup = { parts: partsOf, voters, seed, ...plan.times, electionTimeoutMs, ...network, syncMs: plan.syncMs / 1.5 };
   return runExperiment(setup, (experiment) => {
     const leader = experiment.settle(2 * electionTimeoutMs).id - 1;
     const placement = movedTo(distance.placement, leader, distance.leader);
     // The simulator reads the delays anew for each message.
-    network.distancesMs.splice(0, voters, ...delaysOf(placement));
+    network.distancesMs.splice(0, voters, ...delaysAmong(distance, placement));
     experiment.advance(longestRoundTripMs(distance));
     return runLoad(experiment, { ...plan, sizes, distance: { ...distance, placement } }, { leader, draw });
   });

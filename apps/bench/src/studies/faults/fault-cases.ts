@@ -1,4 +1,5 @@
 import type { FaultStep as Step } from '../../config/bench-config.ts';
+import type { FaultStudy } from '../../report/result/fault-study.ts';
 import type { Times } from '../simulated/variants.ts';
 
 export type { Step };
@@ -9,6 +10,8 @@ export interface FaultCase {
   readonly label: string;
   /** What happens. T is the election timeout, or one second if that is longer. */
   readonly text: string;
+  /** The name and the text for three members, if they differ. A member with one link then still reaches a quorum. */
+  readonly ofThree?: Pick<FaultCase, 'label' | 'text'>;
   /** The steps, at multiples of T since the fault began. `followers` are their names in the playground. */
   readonly steps: (followers: readonly string[], unitMs: number) => readonly Step[];
   /** The fewest members among which the fault is possible. */
@@ -70,11 +73,19 @@ export const faultCases: Readonly<Record<string, FaultCase>> = {
   star: {
     label: 'Only one follower reaches a quorum',
     text: 'Every member, the leader too, keeps only its link to that follower.',
+    ofThree: {
+      label: 'The members form a chain',
+      text: 'Every member keeps only its link to one follower. That cuts a single link, and all three still reach a quorum.',
+    },
     steps: (followers) => cutAmong([leader, ...followers.slice(1)]),
   },
   'stale-star': {
     label: 'Only a stale follower reaches a quorum',
     text: 'A follower misses writes for 0.3 T. Then the leader is cut off, and the others keep only their link to that follower.',
+    ofThree: {
+      label: 'The leader is cut off, and a follower is stale',
+      text: 'A follower misses writes for 0.3 T. Then the leader is cut off, and both followers still reach a quorum.',
+    },
     behind: first,
     steps: (followers) => [[0, 'cut', leader, first], [0.3, 'partition', leader], ...cutAmong(followers.slice(1), 0.3)],
   },
@@ -169,6 +180,15 @@ export const shortFaults: readonly string[] = [
   'bridge',
   'slow-leader-disk',
 ];
+
+/** Names each fault for what it does to a cluster of its size. Saved results of earlier releases have one name for all sizes. */
+export function withTrueNames<Study extends FaultStudy>(study: Study): Study {
+  const faults = study.faults.map((row) => {
+    const fault = Object.hasOwn(faultCases, row.name) ? faultCases[row.name] : undefined;
+    return (row.members ?? study.settings.members) === 3 ? { ...row, ...fault?.ofThree } : row;
+  });
+  return { ...study, faults };
+}
 
 /** Returns T. */
 export function unitOf({ electionTimeoutMs }: Times): number {

@@ -1,7 +1,7 @@
 import type { SystemDescription } from '../../config/describe-config.ts';
 import type { FaultCell, FaultSettings, FaultStudy, FaultSystem } from '../../report/result/fault-study.ts';
 import type { Trials } from '../virtual/trials.ts';
-import { faultCases, faultUnits, stepsOf, unitOf } from './fault-cases.ts';
+import { faultCases, faultUnits, stepsOf, unitOf, withTrueNames } from './fault-cases.ts';
 import type { FaultCase } from './fault-cases.ts';
 import type { FaultAnswer, FaultPlan } from './fault-trial.ts';
 
@@ -56,7 +56,7 @@ export async function runFaults(trials: Trials, { systems, faults, load, ...give
     const isBuiltIn = system.parts.protocol === system.builtIn.protocol && system.parts.storage === system.builtIn.storage;
     return answers.slice(0, 1).map(({ declared }) => ({ name: system.name, ...declared, isBuiltIn, terms }));
   };
-  return {
+  return withTrueNames({
     settings,
     ...(interrupted && { interrupted }),
     systems: systems.flatMap(systemOf),
@@ -66,5 +66,5 @@ export async function runFaults(trials: Trials, { systems, faults, load, ...give
         return { name, label, text, members, ...sites, cells: systems.flatMap((system) => cellOf(system, row)) };
       })
       .filter(({ cells }) => !interrupted || cells.length > 0),
-  };
+  });
 }

@@ -3,6 +3,8 @@ import type { LeaderLoss } from './failover-delay.ts';
 import type { Regions } from './regions.ts';
 import type { Remainder } from './uncommitted-tail.ts';
 import type { ProtocolName, Variant } from './variants.ts';
+import type { SimulatedLoad } from '../../report/result/load-curve.ts';
+import type { NotMeasured } from '../../report/result/warning.ts';
 import type { Provenance } from '../../report/result/provenance.ts';
 
 /**
@@ -30,6 +32,9 @@ export interface SimulatedResult {
   readonly detectors: DetectorStudy;
   /** Predictions of theory, each with whether the measurement confirmed it. */
   readonly findings: readonly Finding[];
+  /** The protocols under rising rates, and what could not be measured there. Only the command measures them. */
+  readonly load?: SimulatedLoad;
+  readonly leftOut?: readonly NotMeasured[];
 }
 
 /** The part of the result that a report's summary needs. */

@@ -29,6 +29,8 @@ export interface ExperimentSetup extends Times {
   /** The bytes per millisecond that one member can send to another. Default: unlimited. */
   readonly bandwidth?: number;
   readonly queueBytes?: number;
+  /** The limits against which the simulator checks the members' queues. Default: those of a member without overrides. */
+  readonly limits?: Plan['limits'] | undefined;
   /** The least time of a sync. By default neither disks nor turns take time, so that only message delays are measured. */
   readonly syncMs?: number;
   readonly crc32?: Crc32;
@@ -84,6 +86,7 @@ function planOf(setup: ExperimentSetup): Plan {
     ...base,
     ...cluster,
     queueBytes: setup.queueBytes ?? base.queueBytes,
+    limits: setup.limits ?? base.limits,
     delivery: loss > 0 ? 'datagram' : 'fifo',
     network: { ...base.network, delayMs, jitterMs, loss, bandwidth },
     ...(distancesMs && { distancesMs }),

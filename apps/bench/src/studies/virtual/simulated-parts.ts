@@ -1,4 +1,5 @@
 import type { CoreKind, Storage } from '@quorate/interface';
+import { resolveLimits } from '@quorate/server/internal';
 import { peerUrl } from '@quorate/simulator';
 import type { AssemblyContext, MemberParts } from '@quorate/simulator';
 import { fileStorage } from '@quorate/storage-file';
@@ -13,8 +14,10 @@ export interface SimulatedParts {
   /** The core of the first member, for its declarations, and its codec. */
   readonly core: CoreKind<never>;
   readonly codec: Protocol['codec'];
+  /** All limits, if the system overrides any. */
+  readonly limits?: MemberParts['limits'];
   /** Returns the parts of one incarnation of a member. Throws if a storage of the user's does. */
-  readonly of: (context: AssemblyContext) => Pick<MemberParts, 'core' | 'codec' | 'storage'>;
+  readonly of: (context: AssemblyContext) => Pick<MemberParts, 'core' | 'codec' | 'storage'> & Partial<MemberParts>;
 }
 
 /**
@@ -25,22 +28,31 @@ export async function simulatedParts(
   { config, name, builtIn }: SystemDescription,
   voters: number,
   timers: ProtocolContext['timers'],
+  segmentBytes = 65_536,
 ): Promise<SimulatedParts> {
   const system = config === undefined ? ({ core: builtIn.protocol } as System) : await loadSystem(config, name);
   const members = Array.from({ length: voters }, (_, position) => `n${position + 1}`);
   const protocols = await Promise.all(members.map((member) => createProtocol(system, { name: member, members, timers })));
+  const first = protocols[0] as Protocol;
+  const limits = system.limits && { limits: resolveLimits(system.limits, first.core.electionTimeoutMs) };
   return {
-    ...(protocols[0] as Protocol),
+    ...first,
+    ...limits,
     of: ({ member, host, disk }) => ({
       ...(protocols[Math.min(member, voters) - 1] as Protocol),
-      storage: storageOf(system, { name: `n${member}`, members, timers, url: peerUrl(member), directory: 'data', host, disk }),
+      ...limits,
+      storage: storageOf(
+        system,
+        { name: `n${member}`, members, timers, url: peerUrl(member), directory: 'data', host, disk },
+        segmentBytes,
+      ),
     }),
   };
 }
 
 /** A storage that may do real I/O is replaced by the built-in one. */
-function storageOf({ storage, pure }: System, context: StorageContext): Storage {
+function storageOf({ storage, pure }: System, context: StorageContext, segmentBytes: number): Storage {
   if (typeof storage === 'function' && pure === true) return checkedPart('storage', storage(context)) as Storage;
   const { directory, disk, host } = context;
-  return fileStorage({ directory, disk, host, reserve: false, segmentBytes: 65_536 });
+  return fileStorage({ directory, disk, host, reserve: false, segmentBytes });
 }

@@ -42,3 +42,8 @@ export function distanceWarnings(
       `A round of ${measureSeconds} s may hold fewer than ten commits in a row, so throughput is imprecise. Give --seconds ${seconds} or more.`,
   ].filter((sentence) => sentence !== false);
 }
+
+/** Returns the one-way delay between each pair of members, given their sites. */
+export function delaysAmong(distance: Distance, sites: readonly string[]): number[][] {
+  return sites.map((a) => sites.map((b) => roundTripMs(distance, a, b) / 2));
+}

@@ -100,12 +100,13 @@ async function serviceFor({ workload, own }: MemberStart): Promise<ServiceDefini
 }
 
 /** Returns the parts that replace those of the flags. */
-function partsOf(system: System, start: MemberStart, state: MemberState): ServiceParts {
+function partsOf(system: System, start: MemberStart, state: MemberState): ServiceParts & { readonly limits: System['limits'] } {
   const { protocol, transport, storage } = servicePartsOf(system, start);
   const direct: CreateTransport = transport ?? ((listen) => builtInTransport(start, listen));
   // A service refuses the transport memory of its flags, because it takes the other members to be in other processes.
   const connect = start.roundTripsMs ? atDistance(direct, state) : sharesProcess(start.system.builtIn) ? direct : transport;
   return {
+    limits: system.limits,
     ...(protocol && {
       async protocol() {
         const created = await creating(state, 'core', protocol);

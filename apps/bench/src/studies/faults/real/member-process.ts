@@ -47,6 +47,7 @@ async function start(plan: MemberStart): Promise<void> {
     system.config === undefined ? ({ core: system.builtIn.protocol } as System) : await loadSystem(system.config, system.name);
   member = await openMember({
     ...(await createProtocol(parts, { name, members: Object.keys(members), timers })),
+    ...(parts.limits && { limits: parts.limits }),
     name,
     members,
     directory,
