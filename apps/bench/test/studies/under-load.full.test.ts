@@ -4,7 +4,7 @@ import { parseCommandLine } from '../../src/cli/command-line.ts';
 import { ignoredFlags } from '../../src/cli/ignored-flags.ts';
 import { describeSystems } from '../../src/config/describe-config.ts';
 import { Fault } from '../../src/measure/faults.ts';
-import { choicesOf } from '../../src/report/answer/choices.ts';
+import { choiceSentence, choicesOf } from '../../src/report/answer/choices.ts';
 import { loadBlocks } from '../../src/report/answer/under-load.ts';
 import { sustainedRate } from '../../src/report/result/load-curve.ts';
 import type { SimulatedLoad } from '../../src/report/result/load-curve.ts';
@@ -57,6 +57,9 @@ test('pipelining shows in the latency, and the size of batches in the sustained 
     expect.stringMatching(/^Highest rate of put: raft(,one batch)?$/u),
     'Latency of put under load: raft',
   ]);
+  expect(choiceSentence({ measured: undefined, exact: undefined, load: found })).toBe(
+    'In virtual time the systems differ in 2 of 2 cases, and no other system beats raft in any.',
+  );
   const [bars, figures] = loadBlocks(found);
   expect(bars).toMatchObject({
     note: expect.stringMatching(/^3 members with a round trip of 20\sms\. .*10 Mbit.*CPU time is not modelled/u),

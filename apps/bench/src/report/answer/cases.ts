@@ -114,7 +114,7 @@ function systemCases({ rows }: SimulatedSystems): readonly Situation[] {
   return [
     ...workloads.flatMap((workload) => [
       ...caseOf(
-        `Latency of ${workload}`,
+        `Latency of ${workload} without load`,
         of(workload, ({ latencyMs }) => [latencyMs]),
         { ...latency, subject: 'It takes' },
       ),

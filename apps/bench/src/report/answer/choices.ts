@@ -70,6 +70,10 @@ export function choiceSentence(source: AnswerSource): string | undefined {
     judgment === undefined ? [] : [`${judgment.best.map(({ name }) => name).join(' or ') || circle} (${lowered(need)})`],
   );
   const all = counted(cases.length, 'case');
+  const winners = cases.flatMap(({ judgment }) => (judgment === undefined ? [] : [judgment.best.map(({ name }) => name)]));
+  const unbeaten = winners[0]?.filter((name) => winners.every((names) => names.includes(name))) ?? [];
+  if (parts.length > 1 && unbeaten.length > 0)
+    return `In virtual time the systems differ in ${parts.length} of ${all}, and no other system beats ${unbeaten.join(' or ')} in any.`;
   return parts.length === 0
     ? `In virtual time no difference between the systems is established in ${all}.`
     : `In virtual time the systems differ in ${parts.length} of ${all}, and the best are ${listed(parts)}.`;

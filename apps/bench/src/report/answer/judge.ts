@@ -121,12 +121,12 @@ function judgmentOf({ figures }: Situation, defeats: readonly Defeat[], gaps: re
   const doubtful = best.flatMap(({ name }) =>
     gaps.some((gap) => gap.loser === name && !defeats.some((defeat) => isSamePair(defeat, gap))) ? [name] : [],
   );
-  if (doubtful.length > 0) sentences.push(`More seeds are needed to judge ${listed(doubtful)}.`);
+  if (doubtful.length > 0) sentences.push(`(With more seeds, ${listed(doubtful)} may be beaten too.)`);
   return { defeats, best, behind: all.filter(isBeaten), reason: sentences.join(' ') };
 }
 
 function reasonOf({ subject, text }: Measure, ordered: readonly Contender[]): string {
   const texts = ordered.map(({ values }) => text(median(values)));
   const namesWith = (figure: string): string => listed(ordered.filter((_, i) => texts[i] === figure).map(({ name }) => name));
-  return `${subject} ${[...new Set(texts)].map((figure) => `${figure} with ${namesWith(figure)}`).join(', ')}.`;
+  return `${subject} ${[...new Set(texts)].map((figure) => `${figure} with ${namesWith(figure)}`).join('; ')}.`;
 }

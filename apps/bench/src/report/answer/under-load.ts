@@ -92,5 +92,5 @@ function conditionsText({ settings: { members, distance, megabitsPerSecond, sync
     distance !== undefined && roundTripMs === undefined
       ? `in ${distance.placement.join(', ')}, led from ${distance.leader}`
       : `with a round trip of ${exactMs(roundTripMs ?? 0)}`;
-  return `${counted(members, 'member')} ${network}. Each sends at most ${plain(megabitsPerSecond)} Mbit/s, a sync takes ${duration(syncMs)}, and a value of the store has ${byteSize(valueBytes)}. CPU time is not modelled, so real processes may reach less.`;
+  return `${counted(members, 'member')} ${network}. Each sends at most ${plain(megabitsPerSecond)} Mbit/s, a sync takes ${duration(syncMs)}, and a value of the store has ${byteSize(valueBytes)}. CPU time is not modelled, so real processes may reach less. Rates that differ by less than a tenth count as alike.`;
 }

@@ -32,7 +32,7 @@ section>p{color:var(--soft)}
 .lesson:first-child li:first-child{column-span:all;margin-bottom:.4rem;font-size:clamp(1.4rem,1.15rem + 1vw,1.8rem);line-height:1.25;font-weight:650;letter-spacing:-.018em;text-wrap:pretty}
 @media (min-width:60rem){.lesson{display:block;columns:2}.lesson li{break-inside:avoid;padding-bottom:.8rem}}
 .answer{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));column-gap:clamp(2rem,5vw,4rem)}
-.answer>.lesson,.answer>p,.answer>.table,.answer>.choices,.answer>.wide,.answer>.figures{grid-column:1/-1}
+.answer>.lesson,.answer>p,.answer>.table,.answer>.choices,.answer>.wide,.answer>.heat:not(.heat~*,:has(~.heat)),.answer>.figures{grid-column:1/-1}
 .answer>.figures{grid-template-columns:repeat(auto-fit,minmax(min(100%,24rem),1fr))}
 .question{margin-top:2.5rem;min-width:0}
 .question h2{margin:0 0 .2rem;padding-top:.8rem;border-top:2px solid var(--ink);font-size:1.15rem}
