@@ -124,6 +124,13 @@ describe('the search', () => {
     );
   });
 
+  test('a system that cannot sustain the first rate loses on latency too', async () => {
+    const serving = servingUpTo(({ system }) => (system.name === 'raft' ? 1000 : 40));
+    const offer = (plan: RateOffer) => serving(plan).then((point) => ({ ...point, p50Ms: point.isSustained ? 1 : 5000 }));
+    const { load: found } = await curvesOf(['raft', 'one batch'], usual, offer);
+    expect(winnersIn(found)).toEqual(['Highest rate of put: raft', 'Latency of put under load: raft']);
+  });
+
   test.each([
     ['hung', 1, undefined],
     ['violated-invariant', 0, { of: 'system', name: 'raft', kind: 'violated-invariant' }],

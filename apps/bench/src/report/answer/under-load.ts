@@ -1,6 +1,6 @@
 import type { Block } from '../document.ts';
 import { byteSize, counted, duration, exactMs, plain, rate } from '../format.ts';
-import { sustainedRate } from '../result/load-curve.ts';
+import { firstRate, sustainedRate } from '../result/load-curve.ts';
 import type { SimulatedCurve, SimulatedLoad } from '../result/load-curve.ts';
 import { latencyChart } from '../sections/load-curves.ts';
 import { shorter } from './judge.ts';
@@ -23,6 +23,14 @@ function byWorkload({ curves }: SimulatedLoad): readonly (readonly [string, read
   ]);
 }
 
+/**
+ * Close to a system's limit, chance decides how long its queues are. The first rate counts all the same, or a system that cannot even
+ * sustain that rate would be compared with nobody, and pass for unbeaten.
+ */
+function highestComparedRate(curve: SimulatedCurve): number {
+  return Math.max(firstRate, 0.75 * sustainedRate(curve).perSecond);
+}
+
 /** Returns the situations in which systems are compared under load: the highest rate, and the latency at equal rates. */
 export function loadCases(load: SimulatedLoad): readonly Situation[] {
   return byWorkload(load).flatMap(([workload, curves]) => {
@@ -36,10 +44,9 @@ export function loadCases(load: SimulatedLoad): readonly Situation[] {
       .toSorted((a, b) => a - b)
       .map((offered) => ({
         measure: { ...shorter(`At ${rate(offered)} the median latency is`, 0), isExact: true },
-        // Close to a system's limit, chance decides how long its queues are.
         contenders: curves.flatMap((curve) =>
           curve.points
-            .filter(({ offeredPerSecond }) => offeredPerSecond === offered && offered <= 0.75 * sustainedRate(curve).perSecond)
+            .filter(({ offeredPerSecond }) => offeredPerSecond === offered && offered <= highestComparedRate(curve))
             .map(({ p50Ms }) => ({ name: curve.system, slot: curve.slot, values: [p50Ms] })),
         ),
       }));

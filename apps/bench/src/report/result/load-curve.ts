@@ -44,3 +44,6 @@ export function sustainedRate({ points }: SimulatedCurve): { readonly perSecond:
   const perSecond = Math.max(0, ...points.flatMap((point) => (point.isSustained ? point.servedPerSecond : [])));
   return { perSecond, isLimit: points.at(-1)?.isSustained === false };
 }
+
+/** The rate per second that every system is offered first in virtual time. */
+export const firstRate = 100;

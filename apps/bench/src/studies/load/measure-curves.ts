@@ -6,6 +6,7 @@ import type { BenchRun } from '../../measure/bench-run.ts';
 import { Interrupted } from '../../measure/child-processes.ts';
 import type { RequestChild } from '../../measure/child/request-child.ts';
 import { Fault } from '../../measure/faults.ts';
+import { firstRate } from '../../report/result/load-curve.ts';
 import type { SimulatedCurve, SimulatedLoad } from '../../report/result/load-curve.ts';
 import type { NotMeasured } from '../../report/result/warning.ts';
 import { longestRoundTripMs } from '../../systems/distance/placement.ts';
@@ -21,7 +22,6 @@ export interface LoadStudy extends Pick<RateOffer, 'settings' | 'times' | 'seed'
 
 type Points = SimulatedCurve['points'][number][];
 
-const firstRate = 100;
 /** Bounds the time and the memory of one rate. An operation counts with its value and 2 KiB. */
 const maxBytes = 256 * 1_048_576;
 
