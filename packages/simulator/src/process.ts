@@ -45,6 +45,8 @@ export class SimProcess implements ProcessHandle {
   alive = true;
   /** The virtual time at which the latest `block` ends. */
   blockedUntilMs = 0;
+  /** The most inputs that have waited at once. */
+  mostQueued = 0;
   /** Called after a turn that leaves nothing to do until the next input or timer. */
   onRest: (() => void) | undefined;
   private readonly setup: ProcessSetup;
@@ -83,7 +85,7 @@ export class SimProcess implements ProcessHandle {
    */
   input(run: () => void): void {
     if (!this.alive) return;
-    this.inputs.push(run);
+    this.mostQueued = Math.max(this.mostQueued, this.inputs.push(run));
     // The scheduler runs one process at a time, so an idle process can begin its turn at once.
     if (!this.inTurn && this.turnEvent === undefined && this.heldUntilMs <= this.setup.scheduler.nowMs) this.turn();
     else this.wantTurn();

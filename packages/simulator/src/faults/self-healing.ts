@@ -77,8 +77,11 @@ export class SelfHealingCheck {
   }
 
   private checkReplaced({ voters }: Config): void {
-    const { cluster, world } = this.nemesis;
+    const { cluster, plan, world } = this.nemesis;
     for (const id of cluster.configs.newest.voters.filter((voter) => !voters.includes(voter))) {
+      // With a slow event loop a member can fall so far behind its inputs that it looks dead without any fault.
+      const queued = cluster.voters.find((member) => member.id === id)?.process?.mostQueued ?? 0;
+      if ((queued / plan.loop.inputsPerTurn) * plan.loop.turnMs >= healAfterMs) continue;
       const deadMs = world.time.nowMs - (this.diedAtMs.get(id) ?? world.time.nowMs);
       if (deadMs < healAfterMs)
         world.ledger.violate(
