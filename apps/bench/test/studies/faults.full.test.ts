@@ -54,7 +54,7 @@ test('another jitter makes no other protocol, and a fixed timer is named as a se
   const flags = '--faults leader-silent --members 3 --config';
   const { study, text } = await runFaultStudy(flags, configPath('handicaps'));
   expect(judged(study)).toMatchObject([{ judgment: { behind: [{ name: 'fixed and slow' }] } }]);
-  expect(new Set(judged(study)[0]?.causes.map(({ kind }) => kind))).toEqual(new Set(['a setting']));
+  expect(new Set(judged(study)[0]?.causes?.map(({ kind }) => kind))).toEqual(new Set(['a setting']));
   expect(text).toContain('Take raft: no other system does better under these faults, and it is listed first.');
   const [, raft, jitter] = study.systems.map(({ terms }) => terms?.[0]?.toleranceMs ?? 0);
   expect(Math.abs((raft ?? 0) - (jitter ?? 0))).toBeLessThan(50);
