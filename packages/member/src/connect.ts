@@ -10,6 +10,7 @@ import { closable } from './disposal.ts';
 import type { Closable } from './disposal.ts';
 import type { Execute } from './state/execute.ts';
 import { decodeReply, encodeCommand, wholeState } from './state/plain-machine.ts';
+import { parseWhole } from './state/shape/whole-reads.ts';
 import type { StateDefinition } from './state/state-definition.ts';
 import { emitWarning } from './errors/emit-warning.ts';
 import { executeOptionNames, readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
@@ -58,8 +59,8 @@ export interface ConnectOptions extends Omit<ClientOptions, 'endpoints' | 'codec
 
 /**
  * Creates a client for the members whose `clientTransport` listens at these URLs, given as an array or a comma-separated string.
- * The client connects in the background, and fails over to the next member if one is unreachable. The option `state` only
- * supplies the types. Throws `E_USAGE` for an invalid argument.
+ * The client connects in the background, and fails over to the next member if one is unreachable. The option `state`
+ * supplies the types, and the `minVersion` for selectors. Throws `E_USAGE` for an invalid argument.
  *
  * @example
  * ```ts
@@ -78,7 +79,7 @@ export function connect<State = unknown, Command = unknown, Reply = unknown, Eve
   options: ConnectOptions,
 ): StateClient<State, Command, Reply, Event>;
 export function connect(urls: string | readonly string[], given?: ConnectOptions & { readonly state?: unknown }): object {
-  const { bytes = false, state: _state, ...options } = given ?? ({} as NonNullable<typeof given>);
+  const { bytes = false, state, ...options } = given ?? ({} as NonNullable<typeof given>);
   for (const name of ['endpoints', 'codec'])
     if (name in options) emitWarning(`ignored: the option "${name}" of connect, which only createClient takes`);
   const native = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
@@ -87,7 +88,7 @@ export function connect(urls: string | readonly string[], given?: ConnectOptions
     execute: (command, ofCall) => native.execute(command, warnOfUnknown('execute', ofCall, executeOptionNames)),
     read: (request, ofCall) => native.read(request, warnOfUnknown('read', ofCall, clientReadOptions)),
   };
-  return bytes ? closable(client) : stateClientOf(client, options);
+  return bytes ? closable(client) : stateClientOf(client, options, state as object | undefined);
 }
 
 /** Splits a comma-separated list of URLs. */
@@ -98,7 +99,13 @@ export function splitUrls(urls: string | readonly string[]): readonly string[] {
 /** A client's selectors run for about this long before the event loop gets a turn. */
 const sliceMs = 10;
 
-function stateClientOf(client: Client, { host: clock, stallMs }: ConnectOptions): StateClient<unknown, unknown, unknown> {
+function stateClientOf(
+  client: Client,
+  { host: clock, stallMs }: ConnectOptions,
+  program: object | undefined,
+): StateClient<unknown, unknown, unknown> {
+  const decodeState = (answer: Uint8Array): object =>
+    asJson((bytes) => parseWhole(decodeText(bytes) ?? '', program), answer) as object;
   let isClosed = false;
   const read: Client['read'] = (request, options) =>
     client.read(request, options).catch((error: unknown) => rethrowWithAdvice(error, request));
@@ -127,10 +134,6 @@ function stateClientOf(client: Client, { host: clock, stallMs }: ConnectOptions)
       return client.close();
     },
   } satisfies Omit<StateClient<unknown, unknown, unknown>, keyof Closable>);
-}
-
-function decodeState(answer: Uint8Array): object {
-  return asJson((bytes) => JSON.parse(decodeText(bytes) ?? ''), answer) as object;
 }
 
 function asJson(decode: (bytes: Uint8Array) => unknown, answer: Uint8Array): unknown {

@@ -208,7 +208,8 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const joiningAdvice = (): string => later().membership.joiningAdvice();
   const awaitsVersion = (now: number): boolean => later().versions.holdsReads(now);
   const reads: Reads<M> = new Reads(member, apply, { links, isJoining, joiningAdvice, awaitsVersion });
-  const deploys = assembleDeploys<M>({ member, features, apply, links, snapshots, pull, reads, proposals, patches, clock });
+  const versionWait = (): string => later().versions.waitText();
+  const deploys = assembleDeploys<M>({ ...writing, snapshots, pull, reads, proposals, patches, staging, versionWait });
   const commands = { clock, forwarding, proposals, patches, staging, backlog, intake, isSealing, ...deploys };
   return { member, features, apply, admission, tracker, links, writer, snapshots, pull, throttle, reads, ...commands };
 }

@@ -11,6 +11,7 @@ export type {
   RefusalReason,
   Shape,
   TrialResult,
+  TrialStep,
 } from './deploys/application.ts';
 export { checkWakeUps } from './check-wake-ups.ts';
 export { reportCertificates } from './member-runtime.ts';

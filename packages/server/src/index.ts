@@ -12,7 +12,7 @@ export { ConsensusError } from '@quorate/interface';
 export type { Member, MemberOf, StateMember } from './embed/open-member.ts';
 export type { MemberOptions, StateDefinition, StateMemberOptions, WithParts } from './embed/member-options.ts';
 export type { Parts } from './parts/parts.ts';
-export { defineState } from '@quorate/member';
+export { defineState, versionOf } from '@quorate/member';
 export type { ExecuteOptions, Leadership, LeaderTask, LoggedEvent, Output, StopSignalOptions } from '@quorate/member';
 export type { CommandOf, EventOf, Handlers, Queries, QueryStamp, Stamp } from '@quorate/member';
 export type { MemberContact, PeerStatus, SnapshotInfo } from '@quorate/member';

@@ -274,6 +274,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
   defaults: {
     version: 1,
     initialVersion: undefined,
+    minVersion: undefined,
     upgrade: undefined,
     prepare: undefined,
     queries: undefined,
@@ -290,6 +291,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     queries: { words: 'an object of functions', accepts: isObject },
     version: { wholeFrom: 1 },
     initialVersion: { wholeFrom: 1 },
+    minVersion: { wholeFrom: 1 },
     upgrade: { type: 'function' },
     prepare: { type: 'function' },
     trial: { oneOf: [true, false] },
@@ -302,6 +304,9 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     const problem = plainProblem(state.initial, 'state');
     const problems = problem === undefined ? [] : [`${problem.replace('state', 'state.initial')} (only JSON values are allowed)`];
     if ((state.initialVersion ?? 1) > (state.version ?? 1)) problems.push('state.initialVersion must not exceed state.version');
+    if ((state.minVersion ?? 1) > (state.version ?? 1)) problems.push('state.minVersion must not exceed state.version');
+    if ((state.minVersion ?? 1) > 1 && state.runsOnLeader !== true)
+      problems.push('state.minVersion needs mutations, because commands must be able to replay the entries of older versions');
     for (const name of ['apply', 'upgrade', 'prepare'] as const)
       if (/Async|Generator/u.test(Object.prototype.toString.call(state[name])))
         problems.push(`state.${name} must be a synchronous function, but is async`);

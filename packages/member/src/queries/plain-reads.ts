@@ -1,6 +1,6 @@
 import { decodeText } from '@quorate/interface';
 import { fieldsOf, isPromise } from '@quorate/interface/internal';
-import type { Patches } from '@quorate/replica/internal';
+import type { Patches, Shape } from '@quorate/replica/internal';
 import type { Timed } from '../state/deploys/plain-deploys.ts';
 import { plainProblem } from '../state/plain-data.ts';
 import { Views } from '../state/read-only.ts';
@@ -15,6 +15,7 @@ interface ReadParts<State> {
   readonly timed: Timed;
   readonly describe: (error: unknown) => string;
   readonly patches: Pick<Patches, 'callLimit' | 'history'>;
+  readonly shape: Pick<Shape, 'versionProblem'>;
 }
 
 /** Says what a read asks for. Any other request gets an empty reply, and serves only as a read barrier. */
@@ -67,6 +68,8 @@ export class PlainReads<State extends object> {
         ],
       };
     }
+    const tooOld = this.#parts.shape.versionProblem();
+    if (tooOld !== undefined) return { error: ['E_VERSION', tooOld] };
     const views = new Views(this.#parts.patches);
     const { meter } = views;
     try {

@@ -1,12 +1,7 @@
 import { type Note, readNote } from './deploys/snapshot-note.ts';
 import type { StateRules } from './deploys/state-rules.ts';
+import type { Definition } from './shape/program-initial.ts';
 import { StateShape } from './shape/state-shape.ts';
-import type { StateDefinition } from './state-definition.ts';
-
-type Definition<State extends object> = Pick<
-  StateDefinition<State, never, unknown>,
-  'name' | 'initial' | 'initialVersion' | 'runsOnLeader' | 'version' | 'upgrade'
->;
 
 interface Parts {
   readonly rules: () => StateRules;
@@ -18,19 +13,14 @@ export class CurrentState<State extends object> {
   state: State;
   version = 1;
   readonly shape: StateShape;
-  readonly #definition: Definition<State>;
+  readonly #definition: Definition;
   readonly #parts: Parts;
 
-  constructor(definition: Definition<State>, parts: Parts) {
+  constructor(definition: Definition, parts: Parts) {
     this.#definition = definition;
     this.#parts = parts;
     this.shape = new StateShape(definition, this);
     this.state = this.shape.blankState() as State;
-  }
-
-  /** The version whose shape the state has. A blank state has that of `initial`, even before that version is active. */
-  get shapeVersion(): number {
-    return this.shape.isBlank ? Math.max(this.version, this.shape.initialVersion) : this.version;
   }
 
   adoptName(stored: string): boolean {
@@ -55,7 +45,7 @@ export class CurrentState<State extends object> {
   /** Takes a snapshot that is one text. */
   restore(text: string, version: number): void {
     const [state, note] = [JSON.parse(text) as object, readNote(text)];
-    this.shape.restored({ ...note, isBlank: note.isBlank ?? this.shape.isBlankText(text) });
+    this.shape.restored({ ...note, isBlank: note.isBlank ?? this.shape.isBlankText(text) }, false);
     if (note.isBlank !== true) return this.install(state, note, version);
     this.install(this.shape.blankState(), readNote(''), 1);
     this.migrate(version);
@@ -63,7 +53,7 @@ export class CurrentState<State extends object> {
   }
 
   /** Runs the steps of `upgrade` that lead to a version. */
-  migrate(to: number, from: number = this.shapeVersion): void {
+  migrate(to: number, from: number = this.shape.version): void {
     const definition = this.#definition;
     try {
       // A version may be a date, so nothing counts up to it without an `upgrade`.

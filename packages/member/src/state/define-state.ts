@@ -8,6 +8,11 @@ import type { Queries, WithOptionalTime } from '../queries/query-types.ts';
 /** The functions that apply commands, by the commands' `type`. The rules for `StateDefinition.apply` hold for each. */
 export type Handlers<State> = Readonly<Record<string, (state: State, command: never, stamp: Stamp, out: Output) => unknown>>;
 
+/** Like `Handlers`, but each function may rely on the `version` in its stamp, which a replica always sets. */
+type VersionedHandlers<State> = Readonly<
+  Record<string, (state: State, command: never, stamp: Stamp & { readonly version: number }, out: Output) => unknown>
+>;
+
 type Handler = (...given: never) => unknown;
 
 /** Unlike `ReturnType`, this also works for a handler whose unused command has the type `never`. */
@@ -32,7 +37,7 @@ export type EventOf<H extends Readonly<Record<string, Handler>>> = {
 }[keyof H];
 
 /** The argument of {@link defineState}: a `StateDefinition` with one function for each type of command instead of `apply`. */
-export interface CommandsDefinition<State extends object, H extends Handlers<State>, Q = Queries<State>> extends Omit<
+export interface CommandsDefinition<State extends object, H extends VersionedHandlers<State>, Q = Queries<State>> extends Omit<
   StateDefinition<State, NoInfer<CommandOf<H>>, unknown>,
   'apply' | 'queries'
 > {
@@ -43,7 +48,7 @@ export interface CommandsDefinition<State extends object, H extends Handlers<Sta
 }
 
 /** The argument of {@link defineState} for a state whose functions run only on the leader. */
-export interface MutationsDefinition<State extends object, H extends Handlers<State>, Q = Queries<State>> extends Omit<
+export interface MutationsDefinition<State extends object, H extends VersionedHandlers<State>, Q = Queries<State>> extends Omit<
   CommandsDefinition<State, H, Q>,
   'commands'
 > {
@@ -75,7 +80,7 @@ export interface MutationsDefinition<State extends object, H extends Handlers<St
  * const first = await member.read({ type: 'at', i: 0 });
  * ```
  */
-export function defineState<State extends object, H extends Handlers<State>, Q extends Queries<State> = Queries<State>>(
+export function defineState<State extends object, H extends VersionedHandlers<State>, Q extends Queries<State> = Queries<State>>(
   definition: CommandsDefinition<State, H, Q> | MutationsDefinition<State, H, Q>,
 ): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q & WithOptionalTime<Q>> {
   const handlers = handlersOf<State>(definition);

@@ -8,6 +8,12 @@ import { describeValue } from '@quorate/interface';
 export type PlainKind = 'command' | 'answer' | 'event' | 'state';
 
 export const maxDepth = 1000;
+/** What follows the path of a value in the description of a problem. */
+export const stateProblems: Readonly<Record<'repeated' | 'tooDeep' | 'prototypeKey', string>> = {
+  repeated: ' is an object that occurs more than once in the state',
+  tooDeep: ` is more than ${maxDepth} levels deep`,
+  prototypeKey: ' has the key __proto__',
+};
 const maxDepthWithoutSet = 16;
 /** The path in an error is cut to this length, because keys may come from clients and be of any length. */
 const maxPathLength = 200;
@@ -40,9 +46,8 @@ function problemIn(value: unknown, kind: PlainKind, walk: Traversal): string | u
   if (typeof value !== 'object')
     return value === undefined && mayBeUndefined(kind, walk) ? undefined : ` is ${describeValue(value)}`;
   const { seen, depth } = walk;
-  if (seen?.has(value) === true)
-    return kind === 'state' ? ' is an object that occurs more than once in the state' : ' contains itself';
-  if (depth === (seen === undefined ? maxDepthWithoutSet : maxDepth)) return ` is more than ${maxDepth} levels deep`;
+  if (seen?.has(value) === true) return kind === 'state' ? stateProblems.repeated : ' contains itself';
+  if (depth === (seen === undefined ? maxDepthWithoutSet : maxDepth)) return stateProblems.tooDeep;
   if (!isPlain(value)) return ` is ${instanceName(value)}`;
   seen?.add(value);
   const inside = { seen, depth: depth + 1 };
@@ -71,7 +76,7 @@ function problemInObject(object: object, kind: PlainKind, inside: Traversal): st
   // `for … in` is five times as fast as `Object.keys`, and plain objects inherit no keys.
   for (const key in object) {
     // This key is refused because copying it with `Object.assign` or `target[key] = …` would set the copy's prototype.
-    if (key === '__proto__') return ' has the key __proto__';
+    if (key === '__proto__') return stateProblems.prototypeKey;
     const problem = problemIn((object as Record<string, unknown>)[key], kind, inside);
     if (problem !== undefined)
       return `${/^[\p{L}_$][\p{L}\d_$]*$/u.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`}${problem}`;

@@ -1,5 +1,24 @@
+// A plain state: JSON data that a program's functions change. This file turns a definition into a state machine.
+//
+// The functions are either commands or mutations. Every member runs a command, on the state itself (run-command.ts). Only the leader runs a
+// mutation, on a draft, and the log holds a patch with what it wrote (mutations/). Every plain state can apply both kinds of entry, so a
+// program can move from one kind to the other in a rolling deploy.
+//
+// Programs change, and their data stays. A state with mutations remembers which fields its programs have had, so that a field which is new
+// in `initial` gets its default, and one that was deleted does not (shape/). Any other change of shape needs a version. Before the leader
+// activates one, every member tries `upgrade` on a copy (upgrades/try-upgrade.ts). At the activation, a state that patches change is upgraded
+// as a copy too, in steps, and the copy replaces it at once (upgrades/upgraded-tree.ts). Commands may rely on the identity of their objects,
+// so their state is upgraded in place.
+//
+// Three invariants hold. Members that have applied the same entries have the same JSON. A stored entry keeps the meaning that it had in the
+// release that wrote it (deploys/state-rules.ts). Reads, snapshots and hashes see the state between two entries, never within one.
+//
+// When versions are tried and activated, and when new fields are stored, is up to the replica. It reaches this state machine through the
+// `Application` that deploys/plain-deploys.ts builds. The limits of heap and stack are in memory/.
+
 import { ConsensusError, crc32, decodeText, encodeText } from '@quorate/interface';
 import type { AnswerReader, SnapshotReader, SnapshotSink, Stamp, StateMachine } from '@quorate/interface';
+import type { Shape } from '@quorate/replica/internal';
 import { plainDeploys, type PlainDeploys } from './deploys/plain-deploys.ts';
 import { CurrentState } from './current-state.ts';
 import { plainProblem } from './plain-data.ts';
@@ -13,6 +32,7 @@ import { plainGuards } from './memory/plain-guards.ts';
 import { PlainReads, readKind } from '../queries/plain-reads.ts';
 import { EarlyChecks } from './early-checks.ts';
 import { isPreludeCommand } from './shape/prelude.ts';
+import { viewOfWhole } from './shape/whole-reads.ts';
 import { running } from './run-command.ts';
 
 export { decodeReply } from './answers.ts';
@@ -53,15 +73,14 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     if (patches.failure !== undefined) throw new ConsensusError('E_NOT_READY', patches.failure, 'not-applied');
     return shape.view(current.state);
   };
-  const text = (): Uint8Array => encodeText(shape.noteForRead(current.shapeVersion) + stateJson(view()));
-  const versioned = () => [view(), { version: current.shapeVersion, ...time() }] as const;
-  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, patches });
+  const text = (): Uint8Array => encodeText(shape.noteForRead(view()) + stateJson(view()));
+  const versioned = () => [view(), { version: shape.version, ...time() }] as const;
+  const reads = new PlainReads<State>(definition.queries, { current: versioned, text, describe: textOf, timed, patches, shape });
 
   const upgrade = (version: number): void => {
     if (current.version >= version) return;
     current.changed();
-    const isKept = definition.upgrade === undefined && patches.history === 'patches';
-    patches.upgrade(version, isKept ? undefined : () => current.migrate(version));
+    patches.upgrade(version, () => current.migrate(version));
     current.version = version;
   };
 
@@ -70,7 +89,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
       return shape.name;
     },
     adoptName: (stored) => current.adoptName(stored),
-    stateIn: (answer) => shape.viewOfText(decodeText(answer) ?? '') as State,
+    stateIn: (answer) => viewOfWhole(decodeText(answer) ?? '', definition, shape.initialVersion) as State,
     versionActivated: upgrade,
     compareStates: definition.compareStates ?? true,
     usesTime: definition.usesTime,
@@ -78,7 +97,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     version: definition.version ?? 1,
     state: view,
     ...hooks,
-    ...guarding(definition, () => current.state, { rules, checks, patches }),
+    ...guarding(definition, () => current.state, { rules, checks, patches, shape }),
     apply(command, stamp, out) {
       upgrade(stamp.version ?? 1);
       current.changed();
@@ -139,7 +158,12 @@ function stateJson(state: object): string {
 function guarding<State extends object, Command>(
   definition: Pick<StateDefinition<State, Command, unknown, never>, 'prepare' | 'apply' | 'trial'>,
   current: () => State,
-  { rules, checks, patches }: Pick<PlainDeploys, 'rules' | 'checks'> & { readonly patches: PatchedState },
+  {
+    rules,
+    checks,
+    patches,
+    shape,
+  }: Pick<PlainDeploys, 'rules' | 'checks'> & { readonly patches: PatchedState; readonly shape: Shape },
 ): Pick<StateMachine, 'prepare' | 'memoryUse' | 'grows'> {
   const { checkStack, ...guards } = plainGuards(definition, current, patches);
   return {
@@ -148,6 +172,8 @@ function guarding<State extends object, Command>(
       const patch = isPatch(given) ? undefined : patches.prepare(given, stamp as Stamp);
       if (patch !== undefined) return patch;
       if (isPatch(given) || isPreludeCommand(given)) throw new TypeError('a command must be JSON');
+      const tooOld = shape.versionProblem();
+      if (tooOld !== undefined) throw new RangeError(tooOld);
       let command = given;
       if (definition.prepare !== undefined || checks.types !== undefined) {
         const text = decodeText(given) ?? '';

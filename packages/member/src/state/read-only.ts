@@ -1,7 +1,8 @@
-import { argumentError } from '@quorate/interface';
+import { argumentError, ConsensusError } from '@quorate/interface';
 import { type Application, applicationKey, type Patches } from '@quorate/replica/internal';
 import { absent, fasterScan, type Items, itemsKey } from './list-scans.ts';
 import { CallMeter } from './memory/call-meter.ts';
+import { notedVersion, withVersion } from './shape/version-of.ts';
 
 /** The heap of a proxy, and of its entry in a map that is growing. */
 const viewBytes = 112;
@@ -11,11 +12,14 @@ const minIndexedLength = 64;
 
 /**
  * Returns a read-only view of the state. A change outside `apply` would happen on one member only, and make it diverge from the
- * others. The view throws `E_TOO_LARGE` before it would exhaust the heap of the member that runs `machine`.
+ * others. The view throws `E_TOO_LARGE` before it would exhaust the heap of the member that runs `machine`. Throws `E_VERSION` if
+ * that machine's program refuses the version of the state.
  */
 export function readOnly<T extends object>(state: T, machine?: object): T {
-  const patches = (Reflect.get(machine ?? {}, applicationKey) as Application | undefined)?.patches;
-  return new Views(patches).of(state) as T;
+  const { patches, shape } = (Reflect.get(machine ?? {}, applicationKey) as Application | undefined) ?? {};
+  const tooOld = shape?.versionProblem();
+  if (tooOld !== undefined) throw new ConsensusError('E_VERSION', tooOld, 'not-applied');
+  return withVersion(new Views(patches).of(state) as T, shape?.version ?? notedVersion(state));
 }
 
 /** The views of one read. Each object has exactly one view, so that `===` and `indexOf` work on views. */

@@ -15,6 +15,11 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
   /** The version whose shape `initial` has, at most `version`. A new cluster runs only the later steps of `upgrade`. Default 1. */
   readonly initialVersion?: number;
   /**
+   * The oldest version whose shape this program's mutations, queries and selectors can handle, at most `version`. Until it is active, their
+   * calls fail with `E_VERSION` and `not-applied`. It needs mutations. Default 1.
+   */
+  readonly minVersion?: number;
+  /**
    * Changes the state and returns the reply. It must not use clocks, random numbers or I/O: `stamp` has the cluster's time. If it throws,
    * the caller gets the error, but changes made before the throw remain: check first, then change. The leader first tries a command on a
    * draft of the state for `trial`, or if the state is full, so `apply` must change nothing else.

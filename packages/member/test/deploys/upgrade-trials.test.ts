@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tryUpgrade } from '../../src/state/deploys/try-upgrade.ts';
+import { tryUpgrade } from '../../src/state/upgrades/try-upgrade.ts';
 import { protocols, times } from '../fixtures/cluster.ts';
 import { Deployed } from '../fixtures/deploys.ts';
 

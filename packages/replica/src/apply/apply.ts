@@ -55,6 +55,8 @@ export class Apply<M> {
   readonly cost: ApplyCost = new ApplyCost();
   /** True while the state machine's engine has too many changes to take more, and during the snapshot of a stop. */
   isHeld = false;
+  /** True while the trial of an upgrade copies the state. */
+  isCopied = false;
   /**
    * The next era, while the next entry is its seal. `applied` stays below the seal, so no snapshot or checkpoint of the old era covers the
    * seal, and no read of the old era that has begun after its commit is served.
@@ -163,15 +165,15 @@ export class Apply<M> {
 
   /**
    * True until the cluster's first command is applied. The ordinal cannot be used for this, because a restored cluster continues
-   * with the ordinal of its backup.
+   * with the ordinal of its backup. The patch that stores the new fields of such a cluster does not count.
    */
   get isBeforeFirstCommand(): boolean {
-    return this.wallMs === 0;
+    return this.wallMs === 0 || this.ordinal === this.interpreter.restoredOrdinal;
   }
 
   get due(): boolean {
     // A hold waits for a snapshot, which in turn waits for the listeners of the current command.
-    const isHeld = this.isHeld && this.heldReply === undefined;
+    const isHeld = (this.isHeld || this.isCopied) && this.heldReply === undefined;
     return !this.paused && !isHeld && !this.fetching && this.applied < this.open && this.applied < this.stopIndex;
   }
 
@@ -282,9 +284,10 @@ export class Apply<M> {
     return true;
   }
 
-  /** Returns false if the entry ends its era. */
+  /** Returns false if the entry ends its era, or needs further turns before it can be applied. */
   private applyCommand(): boolean {
     const { interpreter, cursor, member } = this;
+    if (!interpreter.prepare(cursor.chunk, cursor.start, cursor.end)) return false;
     const verdict = interpreter.begin(cursor.chunk, cursor.start, cursor.end, this.applied + 1);
     if (verdict === 'malformed') {
       this.malformedCount += 1;

@@ -45,6 +45,8 @@ export class Interpreter {
   wallMs = 0;
   /** The ordinal of the latest `beginTenure` command, or 0 if there was none. */
   tenure = 0;
+  /** The ordinal with which a restored cluster has begun, or that of the patch that has then stored its new fields. It is not replicated. */
+  restoredOrdinal = -1;
   tokens: TokenState = initialTokens;
   readonly sessions: SessionTable = new SessionTable();
   readonly commandIds: CommandIdTable = new CommandIdTable();
@@ -70,6 +72,22 @@ export class Interpreter {
     return this.reader.kind === envelopeKinds.sessionCommand || this.reader.kind === envelopeKinds.idCommand;
   }
 
+  /**
+   * If an entry activates a version of a plain state, this takes a step of its upgrade, which nothing sees before `begin`. Returns true once
+   * no step is left. A caller that skips this gets all steps at once.
+   */
+  prepare(bytes: Uint8Array, start: number, end: number): boolean {
+    const { reader, patches, owner } = this;
+    if (patches === undefined || bytes[start + 1] !== envelopeKinds.useVersion) return true;
+    if (reader.read(bytes, start, end) !== 'ok' || reader.number > this.machine.version) return true;
+    // A program's `upgrade` can tell its activation from a trial by the version in `status()`.
+    const active = owner.versionInForce;
+    owner.versionInForce = Math.max(active, reader.number);
+    const isPrepared = patches.prepareUpgrade(reader.number);
+    owner.versionInForce = active;
+    return isPrepared;
+  }
+
   /** Takes the entry at `index`, whose payload lies from `start` up to `end`. A plain command allocates nothing here. */
   begin(bytes: Uint8Array, start: number, end: number, index: Index): Verdict {
     const { reader } = this;
@@ -91,6 +109,9 @@ export class Interpreter {
     const verdict = patch.length === 0 || patches.follows(patch, this.ordinal) ? this.judge(index) : 'stale-patch';
     if (patch.length === 0) return verdict === 'run' ? 'stale-patch' : verdict;
     if (verdict !== 'run') patches.close();
+    // A leader task sends no command before its tenure has begun, so a first entry of this kind is the patch with the new fields.
+    else if (this.ordinal === this.restoredOrdinal + 1 && this.reader.kind === envelopeKinds.tenureCommand)
+      this.restoredOrdinal += 1;
     return verdict;
   }
 
@@ -144,6 +165,7 @@ export class Interpreter {
     this.ordinal = state.ordinal;
     this.clusterMs = state.clusterMs;
     this.wallMs = state.wallMs;
+    this.restoredOrdinal = state.wallMs === 0 && state.ordinal > 0 ? state.ordinal : -1;
     this.tenure = state.tenure;
     this.tokens = state.tokens ?? initialTokens;
     this.marks.restore(state.marks, state.tenure === 0 ? undefined : state.clusterMs);

@@ -3,7 +3,7 @@ import type { Forward, RoleChange, Stamp } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds, EnvelopeReader } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';
-import { applicationOf, type Patches } from '../deploys/application.ts';
+import { applicationOf, type Patches, type Shape } from '../deploys/application.ts';
 import type { Features } from '../features/features.ts';
 import type { Member } from '../member.ts';
 import type { PeerLinks } from '../peers/links.ts';
@@ -32,6 +32,7 @@ export class PatchProposals<M> {
   readonly longCalls: LongCalls<M>;
   private readonly parts: PatchParts<M>;
   private readonly patches: Patches;
+  private readonly shape: Shape | undefined;
   private readonly reader = new EnvelopeReader();
   /** The ids of the patches in flight, and the last number of each session among them. */
   private readonly claims = new Map<string | number, number>();
@@ -47,6 +48,7 @@ export class PatchProposals<M> {
   constructor(parts: PatchParts<M>, patches: Patches) {
     this.parts = parts;
     this.patches = patches;
+    this.shape = applicationOf(parts.member.options.stateMachine)?.shape;
     this.order = new CallOrder(parts.member);
     this.longCalls = new LongCalls(parts.member, parts.links);
   }
@@ -102,6 +104,9 @@ export class PatchProposals<M> {
     const obstacle = patches.isOpen ? this.shapeObstacle() : this.obstacle();
     if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
     invariant(patches.isOpen && reader.read(envelope) === 'ok', 'only a valid command joins a chain that has begun');
+    const tooOld = this.shape?.versionProblem();
+    // The new fields must be stored before the version that the program waits for.
+    if (tooOld !== undefined && !patches.isPrelude(reader.command())) return member.error('E_VERSION', tooOld, 'not-applied');
     const claim = claimOf(reader);
     // A small command can have a large patch, which no limit on commands has counted.
     const maxPendingBytes = member.memory.isOverbooked ? 0 : member.options.limits.core.windowBytes;
@@ -133,8 +138,8 @@ export class PatchProposals<M> {
   }
 
   private shapeObstacle(): string | undefined {
-    const { versionInForce, options } = this.parts.member;
-    const shape = this.patches.history === 'empty' ? applicationOf(options.stateMachine)?.shape : undefined;
+    const { versionInForce } = this.parts.member;
+    const shape = this.patches.history === 'empty' ? this.shape : undefined;
     if (shape === undefined || shape.initialVersion <= versionInForce) return undefined;
     return `the state is new, and the leader's initial has the shape of version ${shape.initialVersion}, but version ${versionInForce} is active. Try again when all members have the newer version.`;
   }

@@ -15,7 +15,7 @@ export interface Application {
   /** True while the operator may want to replay the log in another way, so that no early snapshot may replace the log. */
   needsLog(): boolean;
   /** Upgrades a copy of the current state in steps. */
-  tryUpgrade(version: number): Iterator<undefined, TrialResult>;
+  tryUpgrade(version: number): Iterator<TrialStep, TrialResult>;
   /** Returns the form of a reply that a client's session stores. */
   readonly storedReply: (reply: Uint8Array) => Uint8Array;
   /** Returns the reply to a command that was not run. */
@@ -25,6 +25,9 @@ export interface Application {
   /** Called once, before the replica starts. */
   attach(context: ApplicationContext): void;
 }
+
+/** After a step that yields `copying`, no entry may be applied until the next step. */
+export type TrialStep = 'copying' | undefined;
 
 /** Has neither field if there was nothing to run. */
 export interface TrialResult {
@@ -38,6 +41,14 @@ export interface Shape {
   /** True until the first command. Each member then has its own program's `initial`. */
   readonly isBlank: boolean;
   readonly initialVersion: number;
+  /** The version whose shape the state has. */
+  readonly version: number;
+  /** Changes whenever the known fields may have. */
+  readonly revision: number;
+  /** The known fields, which the groups of a node may share, and the heap that they need. */
+  readonly shared: { readonly bytes: number } | undefined;
+  /** True if this member has taken a snapshot without the known fields, and no patch has told them since. */
+  readonly isGuess: boolean;
   /** True if no entry in this member's log builds on the initial state of the data. */
   isSelfContained: boolean;
   readonly needsSnapshot: boolean;
@@ -47,8 +58,10 @@ export interface Shape {
   isAlike(name: string): boolean;
   /** Like `isAlike`, for a peer, which may replay this member's log onto its own initial state. */
   admits(name: string): boolean;
-  /** Describes an edit of `initial` that needs a version. */
-  warning(): string | undefined;
+  /** Describes the edits of `initial` that do not have the effect that they seem to have. Each is returned once in a process. */
+  warnings(): readonly string[];
+  /** Says why this program's functions must not see the state, if its version is below `minVersion`. */
+  versionProblem(): string | undefined;
 }
 
 /** Lets the log hold what a command did on the leader, instead of the command. The state machine's `apply` gets the patches. */
@@ -67,6 +80,7 @@ export interface Patches {
   failure: string | undefined;
   /** The command whose patch runs no mutation, and only stores new fields. */
   readonly preludeCommand: Uint8Array;
+  readonly isPrelude: (command: Uint8Array) => boolean;
   readonly pendingBytes: number;
   /** The heap that the chain holds for its pending patches. */
   readonly heldBytes: number;
@@ -81,6 +95,8 @@ export interface Patches {
   proposed(onApplied: (() => void) | undefined): void;
   /** True if a patch was made on the current state. Either `apply` or `close` must be called next. */
   follows(patch: Uint8Array, ordinal: number): boolean;
+  /** Takes a step of the upgrade that the next entry activates, without changing the state. Returns true once it has taken all. */
+  prepareUpgrade(version: number): boolean;
   /** Begins to hash the current state, if `history` is `patches`. */
   hash(): FrozenHash | undefined;
 }
@@ -112,6 +128,8 @@ export interface ApplicationContext {
   /** The same for data that this program's `initial` does not fit. */
   serviceError(text: string): Error;
   patchFailed(text: string): void;
+  /** Says what the activation of this program's version waits for. */
+  versionWait(): string;
   /** Called when the known fields have changed. */
   wake(): void;
   /** Returns the name of a member whose program is known to lack a type of command. */

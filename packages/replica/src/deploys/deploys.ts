@@ -18,6 +18,7 @@ type DeployParts<M> = DeploySnapshotParts<M> &
     readonly member: Member<M>;
     readonly apply: Uses<Apply<M>, 'commandIds' | 'clusterMs'>;
     readonly clock: ClusterClock;
+    readonly versionWait: () => string;
     readonly features: Uses<Features<M>, 'memberLacking' | 'entryObstacle'>;
   };
 
@@ -46,6 +47,7 @@ export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
       member.log('error', `E_STATE_MACHINE: ${text}${comparesStates(member.options) ? '' : replaceAdvice}`);
       member.request();
     },
+    versionWait: parts.versionWait,
     wake: () => member.wakeControl(),
     memberLacking: (type) => features.memberLacking(type),
     // Commands with ids came with Preview 5.

@@ -1,10 +1,12 @@
-import type { RoleChange } from '@quorate/interface';
+import type { MemberId, RoleChange } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { PatchProposals } from '../commands/patch-proposals.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Submission } from '../commands/submission.ts';
 import type { Uses } from '../components.ts';
+import type { PeerFeatures } from '../features/features.ts';
+import type { Staging } from '../intake/staging.ts';
 import type { Member } from '../member.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
 import type { Application } from './application.ts';
@@ -13,7 +15,9 @@ export interface NewFieldParts<M> {
   readonly member: Member<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'tenure' | 'isBeforeFirstCommand'>;
   readonly proposals: Uses<Proposals<M>, 'submit'>;
-  readonly patches: Uses<PatchProposals<M>, 'isOn'> | undefined;
+  readonly patches: Uses<PatchProposals<M>, 'isOn' | 'holdsCommands'> | undefined;
+  readonly staging: Uses<Staging<M>, 'proposeAhead' | 'runs'>;
+  readonly features: PeerFeatures;
   readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls'>;
 }
 
@@ -29,7 +33,9 @@ export class NewFields<M> {
   private entryIn: RoleChange | undefined;
   private isSubmitted = false;
   private snapshot: 'not-asked' | 'asked' | 'failed' = 'not-asked';
-  private isChecked = false;
+  private askedIn: RoleChange | undefined;
+  /** When this member has last looked for warnings. Under another leader, older code may have changed the state since. */
+  private checked: { readonly revision: number; readonly leader: MemberId | undefined } | undefined;
 
   constructor(parts: NewFieldParts<M>, application: Application) {
     this.parts = parts;
@@ -40,9 +46,9 @@ export class NewFields<M> {
     return this.needsSnapshot || this.isDue;
   }
 
-  /** True until the leader has stored the defaults, which `upgrade` must find. A restored cluster holds that entry back for its version. */
+  /** True until the leader has stored the defaults, which `upgrade` must find. A blank state has them already. */
   get holdsVersion(): boolean {
-    return (this.isDue || this.isSubmitted) && !this.parts.apply.isBeforeFirstCommand;
+    return (this.isDue || this.isSubmitted) && !(this.parts.apply.isBeforeFirstCommand && this.application.shape.isBlank);
   }
 
   private get isDue(): boolean {
@@ -59,16 +65,9 @@ export class NewFields<M> {
   /** Called once per turn, before versions and commands are proposed. */
   proceed(): void {
     const { member, apply, snapshots } = this.parts;
-    const { shape, patches } = this.application;
-    if (!this.isChecked && member.state === 'running' && !shape.isBlank) {
-      this.isChecked = true;
-      const warning = shape.warning();
-      if (warning !== undefined) member.log('warn', warning);
-    }
-    if (this.isDue && member.role?.settled === true) {
-      this.storedIn = member.role;
-      this.submit({ kind: envelopeKinds.tenureCommand, number: apply.tenure, isFenced: true, command: patches.preludeCommand });
-    }
+    this.warn();
+    if (this.isDue && member.role?.settled === true) this.store();
+    if (this.application.shape.isGuess) this.askForFields();
     if (!this.needsSnapshot) return;
     if (apply.applied > (snapshots.current?.index ?? 0)) this.takeSnapshot();
     // A core ignores a snapshot without new entries. Opening a session is an entry that the state machine never sees.
@@ -76,6 +75,36 @@ export class NewFields<M> {
       this.entryIn = member.role;
       this.submit({ kind: envelopeKinds.openSession, command: new Uint8Array(0) });
     }
+  }
+
+  private warn(): void {
+    const { member } = this.parts;
+    const { shape } = this.application;
+    const leader = member.role?.settled === true ? member.role.leader : this.checked?.leader;
+    if (member.state !== 'running' || (this.checked?.revision === shape.revision && this.checked.leader === leader)) return;
+    this.checked = { revision: shape.revision, leader };
+    for (const warning of shape.warnings()) member.log('warn', warning);
+  }
+
+  private store(): void {
+    const { member, apply, staging, patches } = this.parts;
+    const [{ shape }, command] = [this.application, this.application.patches.preludeCommand];
+    // A restored cluster holds all queued commands back until it has its version, so this one must not be queued.
+    const isAhead = apply.isBeforeFirstCommand && !shape.isBlank;
+    if (isAhead && patches?.holdsCommands(staging.runs.list.length > 0) === true) return;
+    this.storedIn = member.role;
+    if (isAhead) staging.proposeAhead(command, () => (this.storedIn = undefined));
+    else this.submit({ kind: envelopeKinds.tenureCommand, number: apply.tenure, isFenced: true, command });
+  }
+
+  /** Has the leader log its known fields. This member would otherwise show the default of a field that the others know as deleted. */
+  private askForFields(): void {
+    const { member, features } = this.parts;
+    const leader = member.role?.leader;
+    if (leader === undefined || this.askedIn === member.role || member.state !== 'running' || !features.has(leader, 'mutations'))
+      return;
+    this.askedIn = member.role;
+    this.submit({ kind: envelopeKinds.command, command: this.application.patches.preludeCommand });
   }
 
   private takeSnapshot(): void {

@@ -7,11 +7,12 @@ import { memberName } from '../membership/member-name.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
 import type { Application, TrialResult } from './application.ts';
+import { SlowTrials, tooSlow } from './slow-trials.ts';
 import { decodeHashes, encodeHashes, TrialResults } from './trial-results.ts';
 
 export interface TrialParts<M> {
   readonly member: Member<M>;
-  readonly apply: Uses<Apply<M>, 'applied' | 'changedAt' | 'isBeforeFirstCommand'>;
+  readonly apply: Uses<Apply<M>, 'applied' | 'changedAt' | 'isBeforeFirstCommand'> & Pick<Apply<M>, 'isCopied'>;
   readonly features: PeerFeatures;
   readonly links: PeerLinks;
 }
@@ -56,6 +57,7 @@ const maxProblemLength = 1000;
 export class UpgradeTrials<M> {
   private readonly parts: TrialParts<M>;
   private readonly application: Application;
+  private readonly slow: SlowTrials<M>;
   private attempt: Attempt | undefined;
   private trial: Trial | undefined;
   private failed: ReplicaStatus['failedUpgrade'];
@@ -63,6 +65,7 @@ export class UpgradeTrials<M> {
   constructor(parts: TrialParts<M>, application: Application) {
     this.parts = parts;
     this.application = application;
+    this.slow = new SlowTrials(parts.member);
   }
 
   get controlDeadlineMs(): number {
@@ -93,10 +96,16 @@ export class UpgradeTrials<M> {
     return failed !== undefined && failed.version > this.parts.member.versionInForce ? { failedUpgrade: failed } : {};
   }
 
-  /** Drops the attempt, because no version is due, or because a peer may run other code now. */
+  /** The peer may run other code now. */
+  linkChanged(): void {
+    this.slow.linkChanged();
+    this.cancel();
+  }
+
+  /** Drops the attempt. */
   cancel(): void {
     this.attempt = undefined;
-    if (this.trial?.asker === this.parts.member.options.self) this.trial = undefined;
+    if (this.trial?.asker === this.parts.member.options.self) this.setTrial(undefined);
   }
 
   /** Returns true if the leader may propose the version, which it must then do at once. Called in each turn while a version is due. */
@@ -104,7 +113,9 @@ export class UpgradeTrials<M> {
     const { member } = this.parts;
     const isDue = now >= this.controlDeadlineMs;
     if (this.attempt?.version !== version || this.attempt.role !== member.role || (this.hasFailed && isDue)) this.cancel();
+    const slowness = this.attempt === undefined ? this.slow.problem(version) : undefined;
     const attempt = (this.attempt ??= this.begin(version, now));
+    if (slowness !== undefined) this.fail(member.options.self, version, slowness);
     if (attempt.outcome === 'open' && this.trial?.asker !== member.options.self) this.advance(attempt, now);
     if (attempt.outcome !== 'passed') return false;
     this.failed = undefined;
@@ -133,10 +144,13 @@ export class UpgradeTrials<M> {
     const isDraining = isOwn && (member.needsDrain || apply.applied < (member.core?.status().last ?? 0));
     if (isDraining || apply.applied < index) return;
     if (isOwn && attempt !== undefined && attempt.heldAtMs === undefined) this.hold(attempt);
+    const startMs = member.now();
     const step = steps.next();
+    this.slow.stepped(version, member.now() - startMs);
+    apply.isCopied = step.value === 'copying';
     member.request();
     if (step.done !== true) return;
-    this.trial = undefined;
+    this.setTrial(undefined);
     const problem = step.value.problem?.slice(0, maxProblemLength);
     if (problem !== undefined) this.fail(member.options.self, version, problem);
     else if (!isOwn) this.failed = undefined;
@@ -158,10 +172,12 @@ export class UpgradeTrials<M> {
   private ran(attempt: Attempt, { hashes }: TrialResult): void {
     const { member } = this.parts;
     const now = member.now();
-    attempt.results.addOwn(hashes, now - (attempt.heldAtMs ?? now));
+    const tookMs = now - (attempt.heldAtMs ?? now);
+    attempt.results.addOwn(hashes, tookMs);
     if (hashes === undefined) attempt.outcome = 'passed';
-    // Commands wait, so a peer that lags is left out. A second run begins later than the first, so that it reads another time.
-    const waitMs = attempt.awaited.size > 0 ? (member.protocols.core.electionTimeoutMs ?? 1000) / 2 : clockTickMs;
+    // Commands wait, so a peer that lags by more than a run is left out. A second run begins later than the first, so that it reads another time.
+    const waitMs =
+      attempt.awaited.size > 0 ? Math.max(tookMs, (member.protocols.core.electionTimeoutMs ?? 1000) / 2) : clockTickMs;
     attempt.dueMs = now + (attempt.results.ownRuns === 1 ? waitMs : 0);
   }
 
@@ -180,10 +196,8 @@ export class UpgradeTrials<M> {
     const problem = results.problem((id) => memberName(config, id));
     if (problem === undefined && results.needsOwnRun) return this.prepare(member.options.self, version, attempt.index);
     if (problem !== undefined && config.members.length > 1) {
-      this.fail(member.options.self, version, problem);
       // Repeated trials of an upgrade that reads a clock would agree in the end, by chance.
-      attempt.dueMs = Number.POSITIVE_INFINITY;
-      return;
+      return this.fail(member.options.self, version, problem, true);
     }
     if (problem !== undefined)
       member.log(
@@ -199,8 +213,10 @@ export class UpgradeTrials<M> {
 
   private begin(version: number, now: number): Attempt {
     const { member, apply, features, links } = this.parts;
-    // A new cluster holds its first commands back until it has a version, so it must not wait for a slow peer.
-    const peers = apply.isBeforeFirstCommand && this.failed === undefined ? [] : links.peers();
+    // A new cluster holds its first commands back until it has a version, so it must not wait for a slow peer. A restored one has data
+    // to lose, and its members may be in the middle of the deploy that repairs `upgrade`.
+    const isNew = apply.isBeforeFirstCommand && this.application.shape.isBlank;
+    const peers = isNew && this.failed === undefined ? [] : links.peers();
     const awaited = new Set(
       peers.filter((peer) => features.has(peer, 'upgradeTrials') && member.roster.info(peer) !== undefined),
     );
@@ -217,7 +233,16 @@ export class UpgradeTrials<M> {
   }
 
   private prepare(asker: MemberId, version: number, index: Index): void {
-    this.trial = { asker, version, index, steps: this.application.tryUpgrade(version) };
+    const problem = asker === this.parts.member.options.self ? undefined : this.slow.problem(version);
+    const steps: Trial['steps'] =
+      problem === undefined ? this.application.tryUpgrade(version) : { next: () => ({ done: true, value: { problem } }) };
+    this.setTrial({ asker, version, index, steps });
+  }
+
+  private setTrial(trial: Trial | undefined): void {
+    this.trial = trial;
+    if (this.parts.apply.isCopied) this.parts.member.request();
+    this.parts.apply.isCopied = false;
   }
 
   private send(peer: MemberId, message: TrialMessage, { hashes }: TrialResult = {}): void {
@@ -225,12 +250,13 @@ export class UpgradeTrials<M> {
     if (link !== undefined) this.parts.links.sendRuntime(link, 'control', message, encodeHashes(hashes));
   }
 
-  private fail(on: MemberId, version: number, problem: string): void {
+  /** A failure that `isFinal` is not tried again after a command. */
+  private fail(on: MemberId, version: number, problem: string, isFinal = problem.startsWith(tooSlow)): void {
     const { member } = this.parts;
     const { attempt, failed } = this;
     if (attempt !== undefined) {
       const pauseMs = pause.factor * (member.now() - attempt.begunMs);
-      attempt.dueMs = member.now() + Math.min(Math.max(pauseMs, pause.minMs), pause.maxMs);
+      attempt.dueMs = isFinal ? Number.POSITIVE_INFINITY : member.now() + Math.min(Math.max(pauseMs, pause.minMs), pause.maxMs);
       attempt.outcome = 'failed';
     }
     this.failed = { version, member: memberName(member.roster.config, on), problem };
@@ -238,7 +264,7 @@ export class UpgradeTrials<M> {
     member.log(
       'error',
       `E_STATE_MACHINE: version ${version} of ${this.application.name} is not activated, because its trial on a copy of the state of ${this.failed.member} has failed: ${problem} ` +
-        `The cluster keeps serving with version ${member.versionInForce}. Deploy a repaired upgrade or the previous code, or repair the state with a mutation or command.`,
+        `The cluster keeps serving with version ${member.versionInForce}. Deploy a repaired upgrade or the previous code${isFinal ? '' : ', or repair the state with a mutation or command'}.`,
     );
   }
 }

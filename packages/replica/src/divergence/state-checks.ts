@@ -2,7 +2,7 @@ import type { Index, MemberId, StateCheck } from '@quorate/interface';
 import type { Difference } from './difference.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
 import type { Comparison } from './healing.ts';
-import { StateHasher } from './state-hasher.ts';
+import { isBlank, StateHasher } from './state-hasher.ts';
 
 /** `failed` precedes a result, and lists the members that could not apply a patch. Each has said so with `isUrgent` in its answer. */
 const steps = { wanted: 1, asked: 2, answered: 3, result: 4, failed: 5 } as const;
@@ -93,7 +93,7 @@ export class StateChecks<M> {
           isUrgent: this.hasFailed,
           hashes: hash === undefined ? [] : [hash],
         });
-        if (hash === undefined || this.hasFailed) this.want(false);
+        if ((hash === undefined && !isBlank(this.parts.member)) || this.hasFailed) this.want(false);
       });
   }
 
@@ -120,8 +120,7 @@ export class StateChecks<M> {
 
   private beginIfDue(now: number): void {
     const { member, apply, links, features } = this.parts;
-    // Blank states differ with the programs, until the first patch replaces them all.
-    if (member.patches?.areMade === true && member.patches.history === 'empty') return;
+    if (isBlank(member)) return;
     const isUrgent = this.wanted === 'at-once' || this.hashedVersion !== member.versionInForce;
     if (!isUrgent && this.wanted === 'no' && apply.changedAt <= this.hashedIndex) return;
     const { isQuiescent } = links.watch;

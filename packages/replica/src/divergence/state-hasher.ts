@@ -1,5 +1,5 @@
 import type { Index } from '@quorate/interface';
-import { applicationOf, type FrozenHash } from '../deploys/application.ts';
+import { applicationOf, type FrozenHash, type Patches } from '../deploys/application.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
 
 /** The pause after a hash, as a multiple of its cost. That keeps comparisons below 1 % of the time. */
@@ -24,6 +24,11 @@ interface Job {
   step: (() => number | undefined) | undefined;
   costMs: number;
   longestMs: number;
+}
+
+/** Blank states differ with the programs, until the first patch replaces them all, so they are not compared. */
+export function isBlank({ patches }: { readonly patches: Pick<Patches, 'areMade' | 'history'> | undefined }): boolean {
+  return patches?.areMade === true && patches.history === 'empty';
 }
 
 /** Hashes the state at a given index, in time slices. Messages, heartbeats and patches go on meanwhile, but commands wait. */
@@ -58,6 +63,7 @@ export class StateHasher<M> {
     const { member, apply } = this.parts;
     if (this.isDisabled || apply.paused || (job.frozen?.isLost ?? apply.begun > job.index)) return this.end(job, undefined);
     if (apply.applied < job.index) return;
+    if (isBlank(member)) return this.end(job, undefined);
     const startMs = member.now();
     let hash: number | undefined;
     this.isDisabled = !member.machine.contain('stateHash', () => (hash = this.slice(job, startMs)));

@@ -120,15 +120,27 @@ export class Staging<M> {
     const feature = featureOfEntry[kind];
     invariant(!feature || !features.entryObstacle(feature), 'the replica proposes only entries that every member can read');
     if (kind === envelopeKinds.useVersion) patches?.endChain();
-    // Use a sequence number that no caller's command will ever reach, so that no caller gets this entry's reply.
-    const sequence = Number.MAX_SAFE_INTEGER - this.nextId;
-    const origin = { origin: member.options.self, incarnation: member.identity?.incarnation ?? 0, sequence };
-    const bytes = ownEntry({ kind, ...origin, number }, command);
+    const bytes = this.ownEntry(kind, number, command);
     const { clusterMs, wallMs } = this.stampAt(member.now());
     this.stamper.stamp(bytes, clusterMs, wallMs);
     member.memory.proposed(command.length);
     this.builder.add(bytes, 0, bytes.length);
     this.proposeRun({ own: undefined, forwarded: undefined, onRejected });
+  }
+
+  /** Like `proposeOwn`, for a command that the state machine prepares. Nothing is proposed if it refuses. */
+  proposeAhead(command: Uint8Array, onRejected: () => void): void {
+    const { member, apply } = this.parts;
+    const bytes = this.ownEntry(envelopeKinds.tenureCommand, apply.tenure, command);
+    const error = this.addStamped(bytes, 0, bytes.length, this.stampAt(member.now()), waiterFlags.fenced);
+    if (error === undefined) this.proposeRun({ own: undefined, forwarded: undefined, onRejected });
+  }
+
+  private ownEntry(kind: EnvelopeKind, number: number, command: Uint8Array): Uint8Array {
+    const { options, identity } = this.parts.member;
+    // Use a sequence number that no caller's command will ever reach, so that no caller gets this entry's reply.
+    const sequence = Number.MAX_SAFE_INTEGER - this.nextId;
+    return ownEntry({ kind, origin: options.self, incarnation: identity?.incarnation ?? 0, sequence, number }, command);
   }
 
   /** Passes the batch to the core. */

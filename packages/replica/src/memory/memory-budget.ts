@@ -39,6 +39,8 @@ export class MemoryBudget {
   private readonly clock: Pick<Host, 'monotonicMs'>;
   private readonly changed = new Set<StateMeter>();
   private readonly unknown = new Set<StateMeter>();
+  /** The number of states that refer to each piece of shared memory, which counts once. */
+  private readonly users = new Map<object, number>();
   private reported = noMemory;
   private other = noMemory;
   private unknownBoundBytes: number;
@@ -146,14 +148,26 @@ export class MemoryBudget {
   }
 
   private update(meter: StateMeter, examineUpToBytes: number): void {
-    const { reported, boundBytes } = meter;
+    const { reported, boundBytes, shared } = meter;
     meter.measure(examineUpToBytes);
+    if (shared !== meter.shared) {
+      this.countUsers(shared, -1);
+      this.countUsers(meter.shared, 1);
+    }
     this.reported = addUse(addUse(this.reported, reported, -1), meter.reported);
     this.unknownBoundBytes += meter.boundBytes - boundBytes;
     if (meter.isUnknown) return void this.unknown.add(meter);
     this.unknown.delete(meter);
     const { heapBytes } = this.lowestLimit;
     meter.window.measured(usedShare(meter.reported, this.lowestLimit) * heapBytes, heapBytes);
+  }
+
+  private countUsers(shared: StateMeter['shared'], change: 1 | -1): void {
+    if (shared === undefined) return;
+    const before = this.users.get(shared) ?? 0;
+    if (before + change === 0) this.users.delete(shared);
+    else this.users.set(shared, before + change);
+    if (before === 0 || before + change === 0) this.reported = addUse(this.reported, onHeap(shared.bytes), change);
   }
 
   /** Reading snapshots and collecting garbage are slow, so both wait until the cheap figures no longer prove that there is room. */

@@ -1,5 +1,6 @@
 import { isBytes } from '@quorate/interface';
 import type { MemoryUse } from '@quorate/interface';
+import { applicationOf } from '../deploys/application.ts';
 import type { Member } from '../member.ts';
 import { GrowthWindow } from './growth-window.ts';
 import { addUse, noMemory, onHeap } from './memory-use.ts';
@@ -16,6 +17,8 @@ export class StateMeter {
   /** True if the state machine does not report its use. `boundBytes` is then the most that it is charged with. */
   isUnknown = false;
   boundBytes: number;
+  /** The memory that the state has in common with others. */
+  shared: { readonly bytes: number } | undefined;
   /** It is kept only for a state machine that reports its use. */
   readonly window: GrowthWindow = new GrowthWindow();
   private readonly member: Pick<Member<unknown>, 'share' | 'state'> & {
@@ -43,6 +46,7 @@ export class StateMeter {
     const use = hasEnded ? noMemory : (machine.memoryUse() ?? (options.stateMachine.durable && noMemory));
     this.reported = addUse(use ?? noMemory, replicaUse, share === undefined || hasEnded ? 0 : 1);
     this.isUnknown = use === undefined;
+    this.shared = hasEnded ? undefined : applicationOf(options.stateMachine)?.shape.shared;
     if (this.isUnknown && examineUpToBytes > 0 && this.addedBytes > 0) {
       this.snapshotBytes = this.readSnapshot(examineUpToBytes / bytesPerSnapshotByte) ?? this.snapshotBytes + this.addedBytes;
       this.addedBytes = 0;

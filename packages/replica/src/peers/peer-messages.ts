@@ -41,7 +41,7 @@ interface MessageParts<M> {
   readonly versions: Uses<VersionNegotiator<M>, 'linkUp'>;
   readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'take'>;
   readonly slowness: Uses<Slowness<M>, 'linkUp' | 'probes'> | undefined;
-  readonly trials: Uses<UpgradeTrials<M>, 'receive' | 'cancel'> | undefined;
+  readonly trials: Uses<UpgradeTrials<M>, 'receive' | 'linkChanged'> | undefined;
   readonly campaign: FirstCampaign<M>;
   readonly divergence: Uses<Divergence<M>, 'receive'> | undefined;
   readonly eras: Uses<Eras<M>, 'announce' | 'take'> | undefined;
@@ -58,7 +58,7 @@ export class PeerMessages<M> implements LinkListener {
   up(peer: MemberId): void {
     const { versions, eras, membership, pull, campaign } = this.parts;
     versions.linkUp(peer);
-    this.parts.trials?.cancel();
+    this.parts.trials?.linkChanged();
     this.parts.time.tell(peer);
     this.parts.patches?.longCalls.tell(peer);
     eras?.announce(peer);
@@ -72,7 +72,7 @@ export class PeerMessages<M> implements LinkListener {
   down(peer: MemberId, link: LinkId): void {
     const { member, pull, forwarding, intake, proposals, reads } = this.parts;
     this.parts.time.request();
-    this.parts.trials?.cancel();
+    this.parts.trials?.linkChanged();
     pull.linkDown(link);
     forwarding.linkDown(link);
     intake.linkDown(link);

@@ -23,7 +23,7 @@ export interface VersionParts<M> {
   readonly links: PeerLinks;
   readonly apply: Uses<Apply<M>, 'isBeforeFirstCommand'>;
   readonly staging: Uses<Staging<M>, 'proposeOwn'>;
-  readonly trials: Uses<UpgradeTrials<M>, 'approves' | 'cancel' | 'holdsCommands' | 'hasFailed'> | undefined;
+  readonly trials: Uses<UpgradeTrials<M>, 'approves' | 'cancel' | 'holdsCommands' | 'hasFailed' | 'status'> | undefined;
   readonly newFields: Uses<NewFields<M>, 'holdsVersion'> | undefined;
 }
 
@@ -150,6 +150,16 @@ export class VersionNegotiator<M> {
       ({ id }) => admission.hasMet(id) && (admission.machineOf(id)?.version ?? 0) < version,
     );
     return { behind: { older, unlinked, ...(upgrading && { upgrading }) } };
+  }
+
+  /** Says what the activation of this member's version waits for. */
+  waitText(): string {
+    const { failedUpgrade } = this.parts.trials?.status() ?? {};
+    if (failedUpgrade !== undefined)
+      return `its upgrade has failed on ${failedUpgrade.member}, as status().failedUpgrade explains`;
+    const { older = [], unlinked = [] } = this.status().behind ?? {};
+    const awaited = [...older.map((name) => `${name} to get the new code`), ...unlinked.map((name) => `${name} to connect`)];
+    return awaited.length > 0 ? `the new version waits for ${awaited.join(', and for ')}` : 'the members are trying its upgrade';
   }
 
   /**

@@ -1,10 +1,13 @@
 import { type Application, type ApplicationContext, applicationKey, type CallKind } from '@quorate/replica/internal';
 import { encodeAnswer, storedReply } from '../answers.ts';
 import type { CurrentState } from '../current-state.ts';
+import type { Definition } from '../shape/program-initial.ts';
+import type { PatchedState } from '../mutations/patched-state.ts';
 import type { StateDefinition } from '../state-definition.ts';
+import { trialOf } from '../upgrades/trial-of.ts';
+import { tryUpgrade } from '../upgrades/try-upgrade.ts';
 import { CommandChecks } from './command-checks.ts';
 import { StateRules } from './state-rules.ts';
-import { tryUpgrade } from './try-upgrade.ts';
 
 /** Runs one of the program's functions, and records its duration. */
 export type Timed = <T>(kind: CallKind, type: string, run: () => T) => T;
@@ -29,10 +32,10 @@ export interface PlainDeploys {
 export function plainDeploys<State extends object>(
   definition: Pick<
     StateDefinition<State, never, unknown, never>,
-    'name' | 'apply' | 'queries' | 'upgrade' | 'undefinedInOldEntries'
+    keyof Definition | 'apply' | 'queries' | 'undefinedInOldEntries'
   >,
   current: CurrentState<State>,
-  patches: Application['patches'],
+  patches: PatchedState,
 ): PlainDeploys {
   let context: ApplicationContext | undefined;
   const rules = new StateRules(definition, () => context);
@@ -48,7 +51,7 @@ export function plainDeploys<State extends object>(
     needsLog: () => rules.isInDoubt,
     // A generator looks at the state only at its first step.
     *tryUpgrade(to) {
-      return yield* tryUpgrade({ definition, to, state: current.state, from: current.shapeVersion });
+      return yield* tryUpgrade(trialOf(definition, current, patches, to));
     },
     attach: (given) => void (context = current.shape.context = given),
   };

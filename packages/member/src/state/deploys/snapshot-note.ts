@@ -1,4 +1,5 @@
 import { decodeText, encodeText } from '@quorate/interface';
+import type { Path } from '../mutations/patches/writes.ts';
 import type { Fields } from '../shape/fields.ts';
 import type { Traits } from './object-traits.ts';
 
@@ -9,7 +10,7 @@ export type Hole = readonly [object: number, position: number, key: string];
  * What a snapshot of a plain state holds besides the JSON. The note is written as whitespace, which every reader of JSON skips. It precedes
  * the JSON, so that a snapshot which is cut off anywhere does not parse.
  */
-export interface Note {
+export interface Note extends ShapeNote {
   /** The ordinal from which the next sweep of `undefined` properties is due. */
   readonly due: number;
   readonly holes: readonly Hole[];
@@ -18,19 +19,28 @@ export interface Note {
   readonly traits: Traits;
   /** The id of the last patch. With it, the JSON has the lines of `jsonLines`. */
   readonly head?: string | undefined;
-  /** Every field that an `initial` has given the state. */
-  readonly fields?: Fields | undefined;
-  /** True if no command has run, so that each program takes its own `initial` instead. */
-  readonly isBlank?: boolean | undefined;
   /** The version of the state. Only the answer to a read has it. */
   readonly version?: number | undefined;
+}
+
+/** What a note says of the state's shape. Preview 7 reads only `fields` and `isBlank`. */
+export interface ShapeNote {
+  /** The known fields. The answer to a read has only those that the state lacks. */
+  readonly fields?: Fields | undefined;
+  readonly unattended?: readonly string[] | undefined;
+  /** The known fields that were missing before `upgrade`, if that was the last change of the state. */
+  readonly deleted?: readonly Path[] | undefined;
+  /** True if `fields` goes back to a snapshot of Preview 6, which has none. */
+  readonly isGuess?: boolean | undefined;
+  /** True if no command has run, so that each program takes its own `initial` instead. */
+  readonly isBlank?: boolean | undefined;
 }
 
 /** The whitespace of JSON. Each byte stands for two bits. */
 const digits = [0x20, 0x09, 0x0a, 0x0d];
 
-export function writeNote({ due, holes, rules, traits, head, fields, isBlank, version }: Note): string {
-  const shape = (fields ?? isBlank) === undefined ? [] : [[{ fields, isBlank, version }]];
+export function writeNote({ due, holes, rules, traits, head, ...others }: Note): string {
+  const shape = (others.fields ?? others.isBlank ?? others.version) === undefined ? [] : [[others]];
   if (due + holes.length + rules + traits.length + shape.length === 0) return '';
   const optional = head === undefined && shape.length === 0 ? [] : [head === undefined ? [] : [head], ...shape];
   // Preview 5 reads the first two items and Preview 6 five, provided that the last item is a list.

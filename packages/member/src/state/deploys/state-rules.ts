@@ -4,7 +4,7 @@ import type { ApplicationContext } from '@quorate/replica/internal';
 import type { StateDefinition } from '../state-definition.ts';
 import { UndefinedProperties } from '../undefined-properties.ts';
 import { restoreTraits, traitsOf } from './object-traits.ts';
-import { type Note, writeNote } from './snapshot-note.ts';
+import { type Note, type ShapeNote, writeNote } from './snapshot-note.ts';
 
 /** Under rules 1, up to Preview 4, an `undefined` property stays. Under rules 2 it is deleted. */
 export const currentRules = 2;
@@ -60,7 +60,7 @@ export class StateRules {
   }
 
   /** Returns the text of a snapshot, from a valid state and its JSON. */
-  noted(state: object, json: string, shape: Pick<Note, 'fields' | 'isBlank'>): string {
+  noted(state: object, json: string, shape: ShapeNote): string {
     return writeNote({ ...this.#holes.pending(state), rules: this.#named, traits: traitsOf(state), ...shape }) + json;
   }
 

@@ -2,6 +2,7 @@ import { invariant } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import type { CallLimit, RefusalReason } from '@quorate/replica/internal';
 import { CallMeter } from '../memory/call-meter.ts';
+import type { KnownFields } from '../shape/known-fields.ts';
 import type { Prelude } from '../shape/prelude.ts';
 import { Overlay } from './patches/overlay.ts';
 import { encodePatch } from './patches/patch-format.ts';
@@ -21,6 +22,7 @@ interface Settings {
   readonly maxBytes: number;
   readonly callLimit: CallLimit | undefined;
   readonly preludeFor?: (state: object) => Prelude | undefined;
+  readonly knownFields?: () => KnownFields;
   readonly onBug?: OnBug;
 }
 
@@ -50,6 +52,8 @@ export class Chain {
   #count = 0;
   /** Set until the first patch is proposed. The overlay shows its defaults from the start. */
   #prelude: Prelude | undefined;
+  /** The known fields that this chain has proposed, which the state may not have yet. */
+  #proposedFields: KnownFields | undefined;
 
   constructor(definition: Mutations, stateOf: () => object, settings: Settings) {
     this.#definition = definition;
@@ -93,6 +97,9 @@ export class Chain {
   skip(reason: RefusalReason | undefined, head: string): Uint8Array {
     const id = `${this.#settings.name}.${++this.#count}`;
     if (this.#known === undefined) this.#begin();
+    // A member that asks for a prelude wants to learn the known fields, even if they do not change.
+    const shape = reason === undefined ? (this.#proposedFields ?? this.#settings.knownFields?.()) : undefined;
+    this.#prelude ??= shape && { shape, writes: [], isOptional: true };
     const outcome = reason === undefined ? nothing : refused(reason.text, { code: reason.code });
     const patch = this.#encodeSmall(this.#last ?? head, id, outcome);
     this.#prepared = { id, writes: [], bytes: patch.length, heldBytes: 0 };
@@ -145,6 +152,10 @@ export class Chain {
     this.#newest = pending;
     this.pendingBytes += bytes;
     this.heldBytes += heldBytes;
+    if (this.#prelude !== undefined) {
+      const { fields, unattended } = this.#prelude.shape;
+      this.#proposedFields = { fields, unattended };
+    }
     this.#prepared = this.#prelude = undefined;
     this.#last = id;
   }

@@ -2,14 +2,14 @@ import { decodeText, encodeText } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp } from '@quorate/interface';
 import type { CallLimit, FrozenHash, Patches, RefusalReason } from '@quorate/replica/internal';
 import type { CurrentState } from '../current-state.ts';
-import { traitsOf } from '../deploys/object-traits.ts';
 import { type Note, writeNote } from '../deploys/snapshot-note.ts';
 import { currentRules } from '../deploys/state-rules.ts';
 import { plainSize } from '../memory/plain-size.ts';
-import { plainProblem } from '../plain-data.ts';
 import { textOf } from '../plain-values.ts';
 import { isPreludeCommand, preludeCommand, preludeFor } from '../shape/prelude.ts';
-import { UndefinedProperties } from '../undefined-properties.ts';
+import { copyAsTree, type Tree } from '../upgrades/copies.ts';
+import { type Upgrade, upgradedTree } from '../upgrades/upgraded-tree.ts';
+import { finish, type KeysOf, type Steps } from '../upgrades/walk.ts';
 import { Chain } from './chain.ts';
 import { decodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
@@ -17,6 +17,7 @@ import { applyWrites, withCopies, type Write } from './patches/writes.ts';
 import type { Mutations, OnBug } from './run-mutation.ts';
 import { slicedRestore } from './snapshots/sliced-restore.ts';
 import { SlicedSnapshots } from './snapshots/sliced-snapshots.ts';
+import { WideKeys } from './snapshots/wide-keys.ts';
 
 interface Observers {
   /** Measures the making of a command's patch. */
@@ -24,13 +25,14 @@ interface Observers {
   readonly onBug: OnBug;
 }
 
-type StateOwner = Readonly<Pick<CurrentState<object>, 'state' | 'shape' | 'install' | 'leaveBlank'>>;
+type StateOwner = Readonly<Pick<CurrentState<object>, 'state' | 'version' | 'shape' | 'install' | 'leaveBlank'>>;
 
 /**
  * Applies patches to a plain state, and makes them on the leader. Every plain state takes patches, so members with `commands` and members
  * with `mutations` can run side by side.
  *
- * Invariant: while `history` is `patches`, the state is a tree of ordinary objects without `undefined`, and changes only through `#store`.
+ * Invariant: while `history` is `patches`, the state is a tree of ordinary objects without `undefined`. It shares none of them
+ * with the program or with another state, and changes only through `#store`.
  */
 export class PatchedState implements Patches {
   history: Patches['history'] = 'empty';
@@ -39,8 +41,9 @@ export class PatchedState implements Patches {
   callLimit: CallLimit | undefined;
   failure: string | undefined;
   readonly preludeCommand: Uint8Array = preludeCommand;
+  readonly isPrelude: Patches['isPrelude'] = isPreludeCommand;
   readonly areMade: boolean;
-  readonly #definition: Mutations;
+  readonly #definition: Mutations & Upgrade['definition'];
   readonly #owner: StateOwner;
   readonly #observers: Observers;
   readonly #snapshots = new SlicedSnapshots();
@@ -52,8 +55,10 @@ export class PatchedState implements Patches {
   #refusal: RefusalReason | undefined;
   /** The patch that `follows` has accepted. */
   #next: ReturnType<typeof decodePatch> | undefined;
+  /** The upgrade for the next entry, while it is made in steps. */
+  #upgrade: { readonly version: number; readonly steps: Steps<Tree>; isOver: boolean; tree?: Tree } | undefined;
 
-  constructor(definition: Mutations, owner: StateOwner, observers: Observers) {
+  constructor(definition: Mutations & Upgrade['definition'], owner: StateOwner, observers: Observers) {
     this.areMade = definition.runsOnLeader === true;
     this.#definition = definition;
     this.#owner = owner;
@@ -83,6 +88,7 @@ export class PatchedState implements Patches {
       maxBytes,
       callLimit: this.callLimit,
       onBug: this.#observers.onBug,
+      knownFields: () => this.#owner.shape.repeated(),
       preludeFor: (state) => preludeFor(state, this.#owner.shape),
     });
   }
@@ -123,7 +129,7 @@ export class PatchedState implements Patches {
     this.#next = undefined;
     if (this.#owner.shape.isBlank && shape?.isFirst === true) this.#owner.shape.isSelfContained = true;
     else if (this.#owner.shape.isBlank) this.#owner.leaveBlank();
-    if (shape !== undefined) this.#owner.shape.record(shape.fields);
+    this.#owner.shape.beforePatch(shape);
     if (this.history !== 'patches') this.#adopt();
     const [state, own] = [this.#owner.state, this.#chain?.find(id)];
     if (own === undefined) this.close();
@@ -144,15 +150,45 @@ export class PatchedState implements Patches {
     this.close();
     if (this.history === 'patches') this.#snapshots.detach();
     this.history = history;
+    this.#upgrade = undefined;
   }
 
-  upgrade(version: number, change: (() => void) | undefined): void {
+  /** Lists the keys of the state's objects, if the state is a tree. */
+  get treeKeys(): KeysOf | undefined {
+    const { wideKeys } = this.#snapshots;
+    return this.history === 'patches' ? (object) => wideKeys.list(object) : undefined;
+  }
+
+  prepareUpgrade(version: number): boolean {
+    const steps = this.#stepsTo(version);
+    if (steps === undefined) return true;
+    const upgrade = (this.#upgrade ??= { version, steps, isOver: false });
+    try {
+      const step = upgrade.isOver ? undefined : upgrade.steps.next();
+      if (step?.done === true) [upgrade.tree, upgrade.isOver] = [step.value, true];
+    } catch {
+      // The activation runs `upgrade` again, and reports its error like that of any state machine.
+      upgrade.isOver = true;
+    }
+    return upgrade.isOver;
+  }
+
+  /** Activates a version. `migrate` changes a state that is no tree in place. */
+  upgrade(version: number, migrate: () => void): void {
+    const [steps, prepared] = [this.#stepsTo(version), this.#upgrade];
+    this.#upgrade = undefined;
+    const tree = steps && ((prepared?.version === version ? prepared.tree : undefined) ?? finish(steps));
     this.close();
+    this.#owner.shape.beforeUpgrade();
     this.#head = `v${version}`;
-    if (change === undefined) return;
-    this.#snapshots.detach();
-    change();
-    if (this.history === 'patches') this.#adopt();
+    if (tree !== undefined) this.#install(tree);
+    else if (this.history !== 'patches') migrate();
+  }
+
+  #stepsTo(to: number): Steps<Tree> | undefined {
+    const [definition, { state, version: from }, treeKeys] = [this.#definition, this.#owner, this.treeKeys];
+    if (treeKeys === undefined || definition.upgrade === undefined || to <= from) return undefined;
+    return upgradedTree({ definition, state, from, to, treeKeys });
   }
 
   snapshot(): SnapshotReader | undefined {
@@ -172,8 +208,8 @@ export class PatchedState implements Patches {
       whole.write(chunk);
     };
     return slicedRestore({ ...whole, write }, (state, note, { bytes, wideKeys }) => {
-      this.#owner.shape.restored(note);
-      this.failure = undefined;
+      this.#owner.shape.restored(note, true);
+      this.failure = this.#upgrade = undefined;
       this.close();
       this.#snapshots.wideKeys = wideKeys;
       [this.history, this.#head, this.#size.bytes] = ['patches', note.head ?? '', bytes];
@@ -189,7 +225,7 @@ export class PatchedState implements Patches {
   /** The first patch will meet an ordinary state. The state itself must stay as it is, because a command may still come first. */
   #stateForChain(): object {
     const state = this.#owner.state;
-    return this.history === 'patches' ? state : (ordinaryCopy(state) ?? state);
+    return this.history === 'patches' || this.#isUntouched ? state : finish(copyAsTree(state, Object.keys)).state;
   }
 
   #fail({ index }: Stamp, why: string): void {
@@ -202,18 +238,22 @@ export class PatchedState implements Patches {
     return { due: 0, holes: [], rules: currentRules, traits: [], head: this.#head };
   }
 
-  /** Establishes the invariant for a state that other code has changed. */
-  #adopt(): void {
-    const copy = ordinaryCopy(this.#owner.state);
-    if (copy !== undefined) this.close();
-    this.#owner.install(copy ?? this.#owner.state, this.#note());
-    [this.history, this.#size.bytes] = ['patches', plainSize(this.#owner.state)];
+  /** True if the state is `initial` as it was parsed. Commands and `upgrade` may have put objects of the program into any other. */
+  get #isUntouched(): boolean {
+    return this.history === 'empty' && (this.#definition.upgrade === undefined || this.#owner.version === 1);
   }
-}
 
-/** Returns the state as JSON shows it, or undefined if the state is like that already. */
-function ordinaryCopy(state: object): object | undefined {
-  const isValid = plainProblem(state, 'state') === undefined;
-  if (isValid && traitsOf(state).length + new UndefinedProperties().pending(state).holes.length === 0) return undefined;
-  return JSON.parse(JSON.stringify(state, (key, value: unknown) => (key === '__proto__' ? undefined : value))) as object;
+  /** Establishes the invariant for a state that takes its first patch. */
+  #adopt(): void {
+    const { state } = this.#owner;
+    if (this.#isUntouched) return this.#install({ state, bytes: plainSize(state) });
+    this.close();
+    this.#install(finish(copyAsTree(state, Object.keys)));
+  }
+
+  #install({ state, bytes, wideKeys = new WideKeys() }: Tree): void {
+    this.#snapshots.wideKeys = wideKeys;
+    this.#owner.install(state, this.#note());
+    [this.history, this.#size.bytes] = ['patches', bytes];
+  }
 }

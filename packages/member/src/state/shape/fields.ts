@@ -13,6 +13,38 @@ function isRecord(value: unknown): value is Properties {
   return isContainer(value) && !Array.isArray(value);
 }
 
+/** Returns a field of an object. Lists and other values have none. */
+export function childOf(owner: unknown, key: Path[number]): unknown {
+  return isRecord(owner) ? directStore.get(owner, key) : undefined;
+}
+
+export function valueAt(root: unknown, path: Path): unknown {
+  return path.reduce<unknown>((owner, key) => childOf(owner, key), root);
+}
+
+/** Returns the outermost of the fields that a state lacks, although it has an object for their parent. */
+export function absentPaths(fields: Fields, state: unknown, parent: Path = [], found: Path[] = []): Path[] {
+  if (!isRecord(state)) return found;
+  for (const key in fields) {
+    const value = directStore.get(state, key);
+    if (value === undefined) found.push([...parent, key]);
+    else if (isRecord(value)) absentPaths(fields[key] as Fields, value, [...parent, key], found);
+  }
+  return found;
+}
+
+export function treeOf(paths: readonly Path[]): Fields {
+  const tree = {};
+  for (const path of paths)
+    path.reduce<Properties>((owner, key) => (directStore.get(owner, key) ?? (owner[key] = {})) as Properties, tree);
+  return tree;
+}
+
+/** Returns the keys at all depths. */
+export function keysIn(fields: Fields | undefined): string[] {
+  return Object.entries(fields ?? {}).flatMap(([key, inner]) => [key, ...keysIn(inner)]);
+}
+
 /** Returns the fields of `value`, together with those in `known`. */
 export function fieldsOf(value: unknown, known: Fields = {}): Fields {
   const fields = { ...known };
@@ -32,10 +64,9 @@ export function* unknownFields(initial: unknown, known: Fields, parent: Path = [
 
 /** Yields the parts of a default that a state lacks. A default whose parent is gone, or is no object, has none. */
 export function* missingParts(state: object, [, path, value]: Default): Generator<Default, void> {
-  const child = (owner: unknown, key: Path[number]): unknown => (isRecord(owner) ? directStore.get(owner, key) : undefined);
-  const parent = path.slice(0, -1).reduce<unknown>((owner, key) => child(owner, key), state);
+  const parent = valueAt(state, path.slice(0, -1));
   if (!isRecord(parent)) return;
-  if (child(parent, path.at(-1) as string) === undefined) yield ['s', path, value];
+  if (childOf(parent, path.at(-1) as string) === undefined) yield ['s', path, value];
   else if (isRecord(value)) for (const key in value) yield* missingParts(state, ['s', [...path, key], value[key]]);
 }
 
@@ -55,6 +86,13 @@ export function withDefaults<State extends object>(state: State, defaults: reado
 
 export function kindOf(value: unknown): string {
   return Array.isArray(value) ? 'a list' : isRecord(value) ? 'an object' : `a ${typeof value}`;
+}
+
+/** Returns the fields that have a number, a text or a boolean in both states, and another in the second. */
+export function changedValues(before: unknown, after: unknown, path: Path = []): [Path, unknown, unknown][] {
+  if (isRecord(before))
+    return Object.keys(before).flatMap((key) => changedValues(before[key], childOf(after, key), [...path, key]));
+  return typeof before !== 'object' && typeof before === typeof after && before !== after ? [[path, before, after]] : [];
 }
 
 /** Finds a field whose stored value is of another kind than in `initial`. Either may be `null`, which stands for no value. */

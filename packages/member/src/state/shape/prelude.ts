@@ -16,12 +16,12 @@ export interface Prelude {
 export function preludeFor(state: object, shape: StateShape): Prelude | undefined {
   const added = shape.additions(state);
   if (added === undefined) return undefined;
-  const { fields, defaults } = added;
-  if (!shape.isBlank) return { shape: { fields }, writes: defaults, isOptional: false };
+  const { known, defaults, isNeeded } = added;
+  if (!shape.isBlank) return { shape: known, writes: defaults, isOptional: !isNeeded };
   const writes: Write[] = Array.isArray(state)
     ? [['a', [], [[state]]]]
     : [['a', [], []], ...Object.entries(state).map(([key, value]): Write => ['s', [key], value])];
-  return { shape: { fields, isFirst: true }, writes, isOptional: shape.isShared };
+  return { shape: { ...known, isFirst: true }, writes, isOptional: !isNeeded };
 }
 
 export function isPreludeCommand(bytes: Uint8Array): boolean {

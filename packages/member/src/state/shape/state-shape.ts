@@ -1,22 +1,17 @@
 import type { ApplicationContext, Shape } from '@quorate/replica/internal';
-import { type Note, readNote, writeNote } from '../deploys/snapshot-note.ts';
-import { initialIn, initialNamed, machineNameOf } from '../initial-state.ts';
-import { pathText } from '../mutations/patches/writes.ts';
-import type { StateDefinition } from '../state-definition.ts';
-import { changedKind, type Default, type Fields, fieldsOf, kindOf, missingParts, unknownFields, withDefaults } from './fields.ts';
-
-type Definition = Pick<
-  StateDefinition<object, never, unknown>,
-  'name' | 'initial' | 'initialVersion' | 'runsOnLeader' | 'version' | 'upgrade'
->;
+import { type ShapeNote, readNote, writeNote } from '../deploys/snapshot-note.ts';
+import { initialIn, initialNamed } from '../initial-state.ts';
+import { type Path, pathText } from '../mutations/patches/writes.ts';
+import { absentPaths, type Default, fieldsOf, missingParts, treeOf, unknownFields, valueAt, withDefaults } from './fields.ts';
+import { defaultsFor, type KnownFields, nextKnownFields } from './known-fields.ts';
+import { type Definition, ProgramInitial, type SharedFields } from './program-initial.ts';
+import { shapeWarnings } from './shape-warnings.ts';
+import { tooOldText } from './whole-reads.ts';
 
 interface Current {
   readonly state: object;
   readonly version: number;
 }
-
-/** The groups of a node share a definition, which is warned of once. */
-const warnedOf = new WeakSet<object>();
 
 /**
  * Relates the program's `initial` to the stored state. Until the first command a state is *blank*: it is the program's `initial`, and
@@ -27,33 +22,47 @@ export class StateShape implements Shape {
   name: string;
   context: ApplicationContext | undefined;
   isSelfContained = false;
+  isGuess = false;
+  revision = 0;
+  /** The known fields. Undefined while the state is blank. */
+  shared: SharedFields | undefined;
   readonly #definition: Definition;
+  readonly #program: ProgramInitial;
   readonly #current: Current;
   #own: string;
   /** The JSON that `name` stands for. Undefined if the name has only its checksum, and `initial` was edited. */
   #first: string | undefined;
-  /** Undefined while the state is blank. */
-  #known: Fields | undefined;
+  #unattended: KnownFields['unattended'];
+  /** The known fields that were missing before `upgrade`, from its activation until the next entry that changes the state. */
+  #deleted: readonly Path[] | undefined;
   #new: readonly Default[] = [];
   #view: object | undefined;
   #hasMetOther = false;
-  /** True if an edit has both added and removed fields beside an `upgrade`, and `initialVersion` is not given. */
-  #looksRenamed = false;
+  /** What holds until the known fields or the version change. `isSettled` is true if this program would not change the known fields. */
+  #cached: { looksRenamed?: boolean; isSettled?: boolean; forgets?: boolean } = {};
+  /** True once this process has applied a patch that has the known fields. */
+  #hasHeard = false;
 
   constructor(definition: Definition, current: Current) {
     this.#definition = definition;
+    this.#program = ProgramInitial.of(definition);
     this.#current = current;
-    this.#own = this.#first = JSON.stringify(definition.initial);
-    this.name = machineNameOf(definition.name, this.#own);
+    this.#own = this.#first = this.#program.json;
+    this.name = this.#program.machineName;
   }
 
   /** The default of a renamed field must wait for `upgrade`, even if the program has forgotten to say so. */
   get initialVersion(): number {
-    return this.#definition.initialVersion ?? (this.#looksRenamed ? (this.#definition.version ?? 1) : 1);
+    return (this.#looksRenamed ? this.#definition.version : this.#definition.initialVersion) ?? 1;
+  }
+
+  /** The version whose shape the state has. A blank state has that of `initial`, even before that version is active. */
+  get version(): number {
+    return this.isBlank ? Math.max(this.#current.version, this.initialVersion) : this.#current.version;
   }
 
   get isBlank(): boolean {
-    return this.#known === undefined;
+    return this.shared === undefined;
   }
 
   get isEdited(): boolean {
@@ -70,12 +79,52 @@ export class StateShape implements Shape {
   }
 
   get needsPatch(): boolean {
-    return this.#isDue && (this.isBlank ? this.#hasMetOther : this.#new.length > 0);
+    return this.#isDue && (this.isBlank ? this.#hasMetOther : this.#new.length > 0 || this.#forgets);
   }
 
   /** Before the version of `initial` is active, a field that is unknown may be one that `upgrade` will make. */
   get #isDue(): boolean {
     return this.#current.version >= this.initialVersion;
+  }
+
+  /** True if the last `upgrade` has removed a known field. An idle state must record that before a later deploy adds the field again. */
+  get #forgets(): boolean {
+    if (this.#deleted === undefined) return false;
+    const isOwn = (path: Path): boolean => valueAt(this.#program.fields, path) !== undefined;
+    return (this.#cached.forgets ??=
+      this.#doubtful().length > 0 || !absentPaths(this.#known.fields, this.#current.state).every(isOwn));
+  }
+
+  /** Returns the known fields that the last `upgrade` has removed, although the `initial` of that version has them. */
+  #doubtful(): readonly Path[] {
+    if (this.#deleted === undefined || this.#current.version !== this.initialVersion) return [];
+    const before = new Set(this.#deleted.map(pathText));
+    return absentPaths(this.#known.fields, this.#current.state).filter(
+      (path) => valueAt(this.#program.fields, path) !== undefined && !before.has(pathText(path)),
+    );
+  }
+
+  /** True if an edit has both added and removed fields beside a new step of `upgrade`, without raising `initialVersion`. */
+  get #looksRenamed(): boolean {
+    if (this.#new.length === 0) return false;
+    return (this.#cached.looksRenamed ??= this.#findsRenaming());
+  }
+
+  #findsRenaming(): boolean {
+    const { initialVersion, version = 1, upgrade } = this.#definition;
+    const { state, version: active } = this.#current;
+    if (upgrade === undefined || active >= version || initialVersion === 1 || active < (initialVersion ?? 1)) return false;
+    const removed = [...unknownFields(this.#known.fields, this.#program.fieldsAt(active))].map(([, path]) => path);
+    if (initialVersion === undefined) return removed.length > 0;
+    // A program that names its `initialVersion` may mean it, so it is doubted only if a new step takes such a field out of the data.
+    return this.#program.upgradeRemoves(
+      removed.flatMap((path): Default[] => (valueAt(state, path) === undefined ? [] : [['s', path, valueAt(state, path)]])),
+      active,
+    );
+  }
+
+  get #known(): KnownFields {
+    return { fields: this.shared?.fields ?? this.#program.fields, ...(this.#unattended && { unattended: this.#unattended }) };
   }
 
   blankState(): object {
@@ -98,54 +147,91 @@ export class StateShape implements Shape {
 
   /** Takes over the name of existing data. Returns false if this program cannot run that data. */
   adoptName(stored: string): boolean {
-    const { name, initial } = this.#definition;
-    const given = JSON.stringify(initial);
-    const ordered = stored === machineNameOf(name, given) ? given : initialNamed(stored, name, given);
+    const [{ name }, { json, machineName }] = [this.#definition, this.#program];
+    const ordered = stored === machineName ? json : initialNamed(stored, name, json);
     if (ordered === undefined && !this.isAlike(stored)) return false;
-    [this.name, this.#own, this.#first] = [stored, ordered ?? given, ordered ?? initialIn(stored, name)];
+    [this.name, this.#own, this.#first] = [stored, ordered ?? json, ordered ?? initialIn(stored, name)];
     return true;
   }
 
   /** Called before an entry that builds on the state in the name. Returns that state if the state machine has begun with another. */
   leaveBlank(): object | undefined {
-    const first = this.#firstState();
-    this.record(fieldsOf(first));
-    return this.isEdited ? first : undefined;
+    this.#record(this.#firstFields());
+    return this.isEdited ? this.#firstState() : undefined;
   }
 
-  /** Throws if this program's function would run a logged command on a state that lacks the program's new fields. */
+  /** Throws if this program's function would run a logged command on a state that lacks the program's new fields, or is too old. */
   beforeCommand(index: number): void {
     if (this.#new.length > 0 && this.#isDue) throw this.#refusal(`entry ${index} is a command from before the move to mutations`);
+    this.#deleted = undefined;
+    const { name, minVersion = 1 } = this.#definition;
+    if (this.#current.version >= minVersion) return;
+    const text = `entry ${index} is a command for version ${this.#current.version} of ${name}, which is below minVersion. Finish the move to mutations in a deploy without minVersion.`;
+    throw this.context?.versionError(text) ?? new Error(text);
+  }
+
+  /** Called before each patch, with the known fields if it has any. */
+  beforePatch(known: KnownFields | undefined): void {
+    this.#deleted = undefined;
+    if (known === undefined) return;
+    [this.isGuess, this.#hasHeard] = [false, true];
+    this.#record(known);
+  }
+
+  /** Called before a version is activated, while the state has the old shape. */
+  beforeUpgrade(): void {
+    const isNeeded = this.shared !== undefined && this.#definition.upgrade !== undefined;
+    this.#deleted = isNeeded ? absentPaths(this.#known.fields, this.#current.state) : undefined;
+    this.#cached = {};
   }
 
   /** Takes the note of a snapshot that replaces the state. Throws, and changes nothing, if the known fields cannot be told. */
-  restored({ fields, isBlank = false }: Pick<Note, 'fields' | 'isBlank'>): void {
-    this.record(isBlank ? undefined : (fields ?? this.#known ?? fieldsOf(this.#firstState())));
+  restored({ fields, unattended, deleted, isGuess, isBlank = false }: ShapeNote, hasPatches: boolean): void {
+    const assumed = (): KnownFields => (this.isBlank ? this.#firstFields() : this.#known);
+    this.#record(isBlank ? undefined : fields === undefined ? assumed() : { fields, unattended });
+    this.#deleted = deleted;
+    this.isGuess = isGuess ?? (hasPatches && fields === undefined);
     this.isSelfContained = fields !== undefined;
   }
 
-  record(known: Fields | undefined): void {
-    const hasNew = known !== undefined && this.#definition.runsOnLeader === true;
-    this.#known = known;
-    this.#new = hasNew ? [...unknownFields(this.blankState(), known)] : [];
-    const { initial, initialVersion, version = 1, upgrade } = this.#definition;
-    const mayRename = this.#new.length > 0 && initialVersion === undefined && version > 1 && upgrade !== undefined;
-    this.#looksRenamed = mayRename && unknownFields(known, fieldsOf(initial)).next().done !== true;
+  #record(known: KnownFields | undefined): void {
+    const hasMutations = this.#definition.runsOnLeader === true;
+    this.shared = known && this.#program.share(known.fields);
+    this.#unattended = known?.unattended;
+    this.#new = this.shared !== undefined && hasMutations ? this.#program.unknownIn(this.shared.fields) : [];
+    this.#cached = {};
+    this.revision += 1;
     this.changed();
-    if (this.#definition.runsOnLeader === true) this.context?.wake();
+    if (hasMutations) this.context?.wake();
   }
 
   /** Returns what a snapshot must note. The snapshots of a state that has never had mutations note nothing. */
-  noted(hasPatches: boolean): Pick<Note, 'fields' | 'isBlank'> {
+  noted(hasPatches: boolean): ShapeNote {
     if (!hasPatches && !this.isSelfContained && this.#definition.runsOnLeader !== true) return {};
-    return this.#known === undefined ? { isBlank: true } : { fields: this.#known };
+    return this.isBlank ? { isBlank: true } : { ...this.#known, deleted: this.#deleted, isGuess: this.isGuess || undefined };
   }
 
-  /** Returns the fields that the next patch must record, and copies of the defaults that it must store in `state`. */
-  additions(state: object): { readonly fields: Fields; readonly defaults: readonly Default[] } | undefined {
-    if (!this.isBlank && !this.needsPatch) return undefined;
+  /** Returns the known fields for a patch that only repeats them. */
+  repeated(): KnownFields {
+    return this.#known;
+  }
+
+  /**
+   * Returns the known fields that the next patch should record, and copies of the defaults that it must store in `state`. The patch can do
+   * without them unless `isNeeded`.
+   */
+  additions(
+    state: object,
+  ): { readonly known: KnownFields; readonly defaults: readonly Default[]; readonly isNeeded: boolean } | undefined {
+    if (!this.isBlank && (!this.#isDue || this.#cached.isSettled === true)) return undefined;
+    const own = this.#program.fieldsAt(this.version);
+    if (this.isBlank) return { known: { fields: own }, defaults: [], isNeeded: !this.isShared };
+    const next = nextKnownFields({ ...this.#known, state, own, deleted: this.#deleted }, this.#doubtful());
+    // Members of Preview 7 may have come to disagree on the fields of an edited state, so each process says them once.
+    const known = next ?? (this.isEdited && !this.#hasHeard && !this.isGuess ? this.#known : undefined);
+    this.#cached.isSettled = known === undefined;
     const defaults = JSON.parse(JSON.stringify(this.#defaultsFor(state))) as Default[];
-    return { fields: fieldsOf(this.blankState(), this.#known), defaults };
+    return known && { known, defaults, isNeeded: this.#new.length > 0 };
   }
 
   /** Must be called with each change of the state. */
@@ -158,43 +244,51 @@ export class StateShape implements Shape {
     return this.#new.length === 0 ? state : ((this.#view ??= withDefaults(state, this.#defaultsFor(state))) as State);
   }
 
-  /** Returns what precedes the answer to a read of the whole state. The reader may be a node that has no replica, and another `initial`. */
-  noteForRead(version: number): string {
-    if (this.context?.isInGroup !== true || this.#definition.runsOnLeader !== true) return '';
-    return writeNote({ ...readNote(''), fields: this.#known ?? fieldsOf(this.blankState()), version });
+  /** Returns the defaults that a skipped deploy may have stored before a step of `upgrade`. Undefined if `initial` cannot be edited. */
+  unstored(): readonly Default[] | undefined {
+    if (this.isBlank || this.#definition.runsOnLeader !== true) return undefined;
+    const { state } = this.#current;
+    const added = this.#new.flatMap((field) => [...missingParts(state, field)]);
+    // One step may remove a field, and a later one read it, because a deploy between them has added it again.
+    const mayReturn = ([, path]: Default): boolean =>
+      valueAt(state, path) === undefined ? this.#unattended?.includes(pathText(path)) === true : !this.#isDue;
+    return [...added, ...[...unknownFields(this.#definition.initial, {})].filter(mayReturn)];
   }
 
-  /** Parses another node's answer to a read of the whole state, and adds the defaults of this program's new fields. */
-  viewOfText(text: string): object {
-    const [state, { fields, version = 0 }] = [JSON.parse(text) as object, readNote(text)];
-    if (fields === undefined || version < this.initialVersion || this.#definition.runsOnLeader !== true) return state;
-    return withDefaults(
-      state,
-      [...unknownFields(this.blankState(), fields)].flatMap((field) => [...missingParts(state, field)]),
-    );
+  /**
+   * Returns what precedes the answer to a read of the whole state. The reader may be a node that has no replica, and another `initial`. It
+   * adds each field of its own that the state lacks, unless the note lists the field as known. So only the deleted ones need to be listed.
+   */
+  noteForRead(view: object): string {
+    const { version } = this;
+    const [isInGroup, hasMutations] = [this.context?.isInGroup === true, this.#definition.runsOnLeader === true];
+    if (!isInGroup || !hasMutations)
+      return version > 1 && (isInGroup || hasMutations) ? writeNote({ ...readNote(''), version }) : '';
+    const known = this.#isDue && this.#new.length > 0 ? fieldsOf(this.#program.fields, this.#known.fields) : this.#known.fields;
+    return writeNote({ ...readNote(''), fields: treeOf(absentPaths(known, view)), version });
   }
 
-  warning(): string | undefined {
-    const text = warnedOf.has(this.#definition) ? undefined : this.#mistake();
-    if (text !== undefined) warnedOf.add(this.#definition);
-    return text;
+  versionProblem(): string | undefined {
+    const { minVersion } = this.#definition;
+    if (minVersion === undefined || this.version >= minVersion) return undefined;
+    return tooOldText(this.#definition, this.version, this.context?.versionWait() ?? 'the new version is not active yet');
   }
 
-  #mistake(): string | undefined {
-    const { name, initial, version } = this.#definition;
-    if (this.#looksRenamed && !this.#isDue)
-      return `initial of ${name} seems to have the shape of version ${version}. Set initialVersion: ${version}, or new clusters and groups will run upgrade on that shape. If initial has the shape of version 1, set initialVersion: 1.`;
-    const found = this.isEdited && !this.isBlank && this.#isDue ? changedKind(initial, this.#current.state) : undefined;
-    if (found === undefined) return undefined;
-    const [path, own, stored] = found;
-    return (
-      `${pathText(path)} of ${this.#definition.name} is ${kindOf(own)} in initial, but ${kindOf(stored)} in the data, which an edit never changes. ` +
-      'Raise version, set initialVersion to that version, and convert the value in upgrade.'
-    );
+  warnings(): readonly string[] {
+    if (this.isBlank) return [];
+    const [definition, program, { state }] = [this.#definition, this.#program, this.#current];
+    const flags = { isEdited: this.isEdited, isDue: this.#isDue, looksRenamed: this.#looksRenamed };
+    const all = shapeWarnings({ ...this.#known, ...flags, definition, program, state, added: this.#new, first: this.#first });
+    return all.filter((text) => program.isNewWarning(text));
   }
 
   #defaultsFor(state: object): readonly Default[] {
-    return this.#isDue ? this.#new.flatMap((field) => [...missingParts(state, field)]) : [];
+    if (!this.#isDue) return [];
+    return defaultsFor(this.#new, { ...this.#known, state, own: this.#program.fields, deleted: this.#deleted });
+  }
+
+  #firstFields(): KnownFields {
+    return { fields: this.isEdited ? fieldsOf(this.#firstState()) : this.#program.fields };
   }
 
   #firstState(): object {

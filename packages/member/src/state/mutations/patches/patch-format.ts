@@ -1,5 +1,5 @@
 import { decodeText, encodeText } from '@quorate/interface';
-import type { Fields } from '../../shape/fields.ts';
+import type { KnownFields } from '../../shape/known-fields.ts';
 import type { Write } from './writes.ts';
 
 /** What a mutation did. */
@@ -11,10 +11,8 @@ export interface Effects {
   readonly answer: string;
 }
 
-/** What a patch does to the state's shape. Preview 6 ignores it, and applies the writes all the same. */
-export interface ShapeChange {
-  /** The known fields from this patch on. */
-  readonly fields: Fields;
+/** The known fields from a patch on. Preview 6 ignores them, and applies the writes all the same. */
+export interface ShapeChange extends KnownFields {
   /** True if the writes begin by replacing the whole state, so that they apply to any `initial`. */
   readonly isFirst?: boolean;
 }

@@ -18,6 +18,11 @@ export class WideKeys {
     return keys;
   }
 
+  /** Begins to keep the keys of an object that is still empty. */
+  track(object: object): void {
+    this.#sets.set(object, new Set());
+  }
+
   /** The value `undefined` stands for a deletion. */
   written(owner: object, key: Key, value: unknown): void {
     if (value === undefined) this.#sets.get(owner)?.delete(key as string);

@@ -1,0 +1,70 @@
+// What a state remembers of the programs that it has met, and how a leader's program changes that.
+//
+// A field of `initial` that a state lacks may be new, or may have been deleted. The known fields tell the two apart: a known field is never
+// added again. Three cases need more than that.
+//
+// - `upgrade` may move a field that was deleted, so that its new path is unknown. The activation of a version therefore notes the deleted
+//   paths, and until the next patch a missing field with the same key counts as deleted too.
+// - A version may remove a field for good. No program that has the field can run again, so it is forgotten, and a later one may add it anew.
+// - A program that lacks a field may lose it by accident, as after a rollback, or delete it on purpose. Nobody can tell which, so the field
+//   is marked as unattended while such a program leads. If it is missing afterwards it stays so, and the members warn. The same
+//   holds if `upgrade` removes a field that the `initial` of that very version has: a skipped deploy may have added it again.
+
+import { directStore } from '../mutations/patches/store.ts';
+import { type Path, pathText } from '../mutations/patches/writes.ts';
+import { childOf, type Default, type Fields, keysIn, missingParts, valueAt } from './fields.ts';
+
+/** The part of a state's shape that patches replicate. */
+export interface KnownFields {
+  readonly fields: Fields;
+  /** The paths of the fields that the state held when a program without them began to lead. Preview 7 ignores this. */
+  readonly unattended?: readonly string[] | undefined;
+}
+
+interface Situation extends KnownFields {
+  readonly state: object;
+  /** The fields of the leader's program. */
+  readonly own: Fields;
+  /** The known fields that were missing before the last `upgrade`. Undefined unless that upgrade was the last change of the state. */
+  readonly deleted: readonly Path[] | undefined;
+}
+
+/** A program may drop very many keys from `initial` at once, and the marks must fit into a patch. */
+const maxUnattended = 1000;
+
+/** Returns the known fields from a leader's first patch on, or undefined if they stay as they are. `doubtful` gets marks too. */
+export function nextKnownFields(
+  { fields, unattended = [], state, own, deleted }: Situation,
+  doubtful: readonly Path[],
+): KnownFields | undefined {
+  if (fields === own && unattended.length + doubtful.length === 0) return undefined;
+  const [wasMarked, marks] = [new Set([...unattended, ...doubtful.map(pathText)]), [] as string[]];
+  const merge = (known: Fields | undefined, mine: Fields | undefined, value: unknown, parent: Path): Fields => {
+    const merged: Record<string, Fields> = {};
+    for (const key in { ...known, ...mine }) {
+      const [inKnown, inMine] = [known, mine].map((tree) => tree && (directStore.get(tree, key) as Fields | undefined));
+      const [path, inState] = [[...parent, key], childOf(value, key)];
+      if (inState === undefined && inMine === undefined && deleted !== undefined) continue;
+      const isMarked = inState === undefined ? wasMarked.size > 0 && wasMarked.has(pathText(path)) : inMine === undefined;
+      if (isMarked && marks.length < maxUnattended) marks.push(pathText(path));
+      merged[key] = merge(inKnown, inMine, inState, path);
+    }
+    return merged;
+  };
+  const next = { fields: merge(fields, own, state, []), unattended: marks };
+  if (JSON.stringify(next) === JSON.stringify({ fields, unattended })) return undefined;
+  return marks.length > 0 ? next : { fields: next.fields };
+}
+
+/** Returns the parts of new fields that a state lacks, without those that were deleted before `upgrade` moved them. */
+export function defaultsFor(added: readonly Default[], { state, own, fields, deleted = [] }: Situation): readonly Default[] {
+  const moved = deleted.filter((path) => valueAt(own, path) === undefined);
+  const keys = new Set(moved.map((path) => path.at(-1)));
+  // A whole map may have been deleted, for which `upgrade` has made an empty one.
+  const innerKeys = new Set(moved.flatMap((path) => keysIn(valueAt(fields, path) as Fields)));
+  return added.flatMap((field) =>
+    [...missingParts(state, field)].filter(
+      ([, path]) => !keys.has(path.at(-1)) && !(path.length > field[1].length && innerKeys.has(path.at(-1) as string)),
+    ),
+  );
+}
