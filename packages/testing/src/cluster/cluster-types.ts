@@ -99,7 +99,7 @@ export type StateTestCluster<
    * await cluster.deploy({ state: next, command: (random) => ({ type: 'add', amount: random.integer(1, 9) }) });
    * ```
    */
-  deploy<NewState extends object, NewCommand, NewReply, NewEvent extends object = object>(
+  deploy<NewState extends object, NewCommand = never, NewReply = unknown, NewEvent extends object = object>(
     options: { readonly state: StateDefinition<NewState, NewCommand, NewReply, NewEvent> } & NoInfer<
       DeployLoad<Command | NewCommand, Reply | NewReply>
     >,

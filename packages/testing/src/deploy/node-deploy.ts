@@ -1,5 +1,5 @@
 import { at, isBytes, resolveOptions } from '@quorate/interface';
-import type { OptionTable } from '@quorate/interface';
+import type { ConsensusError, OptionTable } from '@quorate/interface';
 import type { ClusterControls } from '../cluster/cluster-controls.ts';
 import { usage } from '../cluster/options.ts';
 import { valueText } from '../fuzz/failure/value-text.ts';
@@ -67,8 +67,8 @@ export async function deployNodes(controls: ClusterControls<NodeMachine>, given:
       const closed = nodeOf(machine).close();
       await clients.load(closed.then(() => machine.restart(options.open)));
     }
-    await compare(controls, options, 'once all run the new code');
     await controls.until(() => haveUpgraded(all), 'the new versions did not become active');
+    await compare(controls, options, 'once all run the new code');
     clients.isDeployed = true;
     await clients.serve('after the deploy');
     await compare(controls, options, 'after the deploy');
@@ -93,13 +93,19 @@ async function compare(
   when: string,
   isMixed = false,
 ): Promise<void> {
-  const { all } = controls;
-  const first = at(all, 0);
   const read = async (machine: NodeMachine): Promise<string> => {
     const answer = await group(nodeOf(machine)).read(query ?? ((state: object) => state), { timeoutMs: 60_000 });
     return JSON.stringify(query === undefined ? answer : valueText(answer, Infinity));
   };
-  await Promise.all(all.map((machine) => nodeOf(machine).ready()));
+  await Promise.all(controls.all.map((machine) => nodeOf(machine).ready()));
+  // A program refuses to read until its `minVersion` is active.
+  const refuses = (error: unknown): boolean => query === undefined && (error as ConsensusError).code === 'E_VERSION';
+  const refusals = await Promise.all(
+    controls.all.map((machine) => (isMixed ? read(machine).then(() => false, refuses) : Promise.resolve(false))),
+  );
+  const all = controls.all.filter((_, i) => refusals[i] !== true);
+  const [first] = all;
+  if (first === undefined) return undefined;
   for (let round = 0; round < maxReadRounds; round++) {
     const answers: string[] = [];
     for (const machine of [...all, first]) answers.push(await read(machine));

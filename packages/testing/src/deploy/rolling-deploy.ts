@@ -116,7 +116,8 @@ export class RollingDeploy {
     const seen = new Map<number, Map<string, string>>();
     await Promise.all(all.map((machine) => machine.handle().ready()));
     for (let round = 0; round < maxReadRounds; round++) {
-      for (const machine of all) {
+      const readable = all.filter((one) => (one.state?.minVersion ?? 1) <= (one.status()?.machine.versionInForce ?? Infinity));
+      for (const machine of readable) {
         const { index, json } = await this.#read(machine.handle());
         const answers = (seen.get(index) ?? new Map<string, string>()).set(machine.name, json);
         seen.set(index, answers);
@@ -124,7 +125,7 @@ export class RollingDeploy {
           const difference = stateDifference(other, json, this.#options.query ? 'the answer' : 'state', this.#mayBeEdited);
           if (difference !== undefined) throw failed(`${name} and ${machine.name} differ ${when}: ${difference}. ${remedy}`);
         }
-        if (answers.size === all.length) return json;
+        if (answers.size >= readable.length) return json;
       }
       await this.#controls.calls().advance(1);
     }

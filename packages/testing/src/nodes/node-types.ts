@@ -3,6 +3,9 @@ import type { Closable } from '@quorate/member';
 import type { TestCluster } from '../cluster/cluster-types.ts';
 import type { DeployLoad } from '../deploy/deploy-options.ts';
 
+/** TypeScript checks a `command` without parameters before it has inferred the group, whose commands are `never` until then. */
+type UntilInferred<Command> = Command | ([Command] extends [never] ? object : never);
+
 /** The options of `openNode` that `testNodes` supplies, for one start of one node. */
 export interface TestNodeParts {
   readonly name: string;
@@ -85,7 +88,7 @@ export interface TestNodes<Node, Name extends string = string>
       readonly group: (node: NewNode) => Group;
       /** For a group with a state machine: a read request whose answer covers the state. Default: the whole plain state is compared. */
       readonly query?: Uint8Array;
-    } & NoInfer<DeployLoad<Parameters<Group['execute']>[0], Awaited<ReturnType<Group['execute']>>>>,
+    } & NoInfer<DeployLoad<UntilInferred<Parameters<Group['execute']>[0]>, Awaited<ReturnType<Group['execute']>>>>,
   ): Promise<void>;
   /**
    * Splits the network, in place of an earlier partition. Each argument is a node or a list of nodes that reach only each other, and the

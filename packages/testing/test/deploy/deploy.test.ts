@@ -18,7 +18,7 @@ const next = defineState({
   ...base,
   version: 2,
   commands: {
-    charge: (state, { count }: Charge, { version = 1 }) => (state.total += (version < 2 ? 10 : 11) * count),
+    charge: (state, { count }: Charge, { version }) => (state.total += (version < 2 ? 10 : 11) * count),
     waive,
     refund: (state) => (state.total -= 11),
   },

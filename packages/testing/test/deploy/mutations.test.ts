@@ -35,3 +35,14 @@ test('a deploy may add a field to initial', async () => {
   await cluster.deploy({ state, command: () => ({ type: 'add' }) as const, commandsPerStep: 8 });
   expect(await cluster.members.n1.read(({ total }) => total)).toBeGreaterThan(8000);
 });
+
+test('a deploy passes although the new code refuses calls until its minVersion is active', async () => {
+  const counter = { name: 'counter', initial: { total: 0 }, mutations: { add: (state: { total: number }) => ++state.total } };
+  await using cluster = await testCluster({ state: defineState(counter) });
+  await cluster.deploy({
+    state: defineState({ ...counter, version: 2, minVersion: 2 }),
+    command: () => ({ type: 'add' }),
+    commandsPerStep: 8,
+  });
+  expect(cluster.members.n1.status().machine.versionInForce).toBe(2);
+});

@@ -110,3 +110,20 @@ test('the first read of a new group sees the newest shape', async () => {
   for (const [name, node] of Object.entries(cluster.nodes))
     expect(await (await node.createGroup(name, kind)).read(({ total }) => total)).toBe(100);
 });
+
+test('a deploy passes although the new code refuses calls until its minVersion is active', async () => {
+  await using cluster = await started(withMutations);
+  const counter = defineState({
+    ...base,
+    version: 2,
+    minVersion: 2,
+    mutations: { add: (state, { amount }: { amount: number }, { version }) => (state.total += version < 3 ? amount : 0) },
+  });
+  await cluster.deploy({
+    open: (parts) => openNode({ ...parts, machines: { counter }, onEvent() {} }),
+    group: (node) => node.group('busy', kind),
+    command: () => ({ type: 'add', amount: 1 }),
+    commandsPerStep: 8,
+  });
+  expect(await cluster.nodes.n2.group('idle', kind).execute({ type: 'add', amount: 1 })).toBe(2);
+});
