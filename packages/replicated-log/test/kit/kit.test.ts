@@ -88,6 +88,71 @@ test('a slice that contradicts a committed entry closes the link, and changes no
   expect(effects).toMatchObject({ closes: [{ link: 7 }], write: undefined });
 });
 
+test.each([
+  ['a message without a slice', note, epochOf(2)],
+  ['a slice of a later epoch', { type: 'append', slice: { after: 3, epoch: 2 } }, epochOf(1)],
+  ['a slice, if their epoch has an owner', { type: 'append', slice: { after: 3, epoch: 1 } }, { round: 2, owner: 2 }],
+])('entries beside %s close the link', (_, message, epoch) => {
+  const { turn } = start(() => ({ on: { append() {}, note() {} } }));
+  const { closes } = turn({ type: 'message', from: 2, link: 7, message, entries: [noops(4, 1, epoch)] });
+  expect(closes).toMatchObject([{ link: 7 }]);
+});
+
+test.each([{ configs: [] }, { bytes: -1 }])('the codec refuses the offer of a snapshot with %j', (damage) => {
+  const { codec } = start(() => ({}));
+  const offer = { type: 'append', slice: { after: 9, epoch: 2, snapshot: { ...meta, ...damage } } };
+  expect(codec.decode(codec.encode(offer))).toBeUndefined();
+});
+
+test.each([
+  [3, []],
+  [4, [{ link: 7 }]],
+])('of three entries, a peer acknowledges %i, which closes %j', (n, closes) => {
+  const { turn } = start(
+    (member) => ({ ...streaming(member), on: { append() {}, note: (message, from) => member.acknowledge(from, message.n) } }),
+    threeOnDisk,
+  );
+  const message = { ...note, n };
+  expect(turn({ type: 'message', from: 2, link: 7, message, entries: [] }).closes).toMatchObject(closes);
+});
+
+test("a forwarded read fails when the leader's link closes", () => {
+  const { turn } = start((member) => ({ linkUp: (peer) => member.follow(1, peer) }));
+  expect(turn({ type: 'read', context: 5, from: 'leader' }).reads).toEqual([]);
+  expect(turn({ type: 'linkDown', peer: 2, link: 7 }).reads).toMatchObject([{ context: 5, index: undefined }]);
+});
+
+test('suspectedAt is the time when the leader was lost, however many elections follow', () => {
+  const { turn } = start((member) => ({
+    linkUp: (peer) => member.follow(1, peer),
+    campaign: () => member.elect(member.epoch + 1),
+  }));
+  expect([10, 20].map((now) => turn({ type: 'campaign' }, now).role)).toMatchObject([
+    { role: 'candidate', epoch: epochOf(2), suspectedAt: 10 },
+    { role: 'candidate', epoch: epochOf(3), suspectedAt: 10 },
+  ]);
+});
+
+test('only a member that does not lead is asked to campaign', () => {
+  const { core, turn } = start((member) => ({ campaign: () => void member.lead(member.epoch + 1) }));
+  turn({ type: 'campaign' });
+  turn({ type: 'campaign' });
+  expect(core.status().role).toMatchObject({ role: 'leader', epoch: epochOf(1) });
+});
+
+test('a member that passes on its log offers a received snapshot at each tick, and not in between', () => {
+  const { turn } = start((member) => ({
+    linkUp(peer) {
+      member.follow(2, peer);
+      member.stream(peer, 0, (slice) => ({ type: 'append', slice }));
+    },
+  }));
+  const offer = { type: 'append', slice: { after: 9, epoch: 2, snapshot: meta } };
+  turn({ type: 'message', from: 2, link: 7, message: offer, entries: [] });
+  const turns = [turn({ type: 'snapshotReceived', meta }), ...[100, 150, 200].map((now) => turn({ type: 'wake' }, now))];
+  expect(turns.map(({ sends }) => sends.map(({ message }) => message))).toEqual([[], [offer], [], [offer]]);
+});
+
 test('the codec returns what was encoded, and refuses fields of another type', () => {
   const { codec } = start(() => ({}));
   expect(codec.decode(codec.encode(note))).toEqual(note);
