@@ -26,6 +26,7 @@ describe('the command line', () => {
   it.each([
     ['calibrate --seconds=3', '--quick'],
     ['compare --value-bytes=3', '--workloads=lock'],
+    ['compare --bandwidth=5 --simulated', '--load-steps=0'],
     ['versus --seconds=3', '--check-perf=s'],
     ['groups --rounds=3', '--parts=regions'],
     ['shards --partitions=8', '--parts=regions'],

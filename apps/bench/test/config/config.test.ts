@@ -10,6 +10,7 @@ import type { BenchResult, Cell, StateWorkload, StorageContext, System, Workload
 import { buildGroup } from '../../src/measure/build-group.ts';
 import { Fault } from '../../src/measure/faults.ts';
 import { recordFailure, withdrawFaulty } from '../../src/measure/record-failure.ts';
+import { partsSection } from '../../src/report/sections/parts.ts';
 import { planCompare } from '../../src/studies/compare/compare-plan.ts';
 import { quietRun } from '../fixtures/bench-run.ts';
 import { builtInChoices } from '../fixtures/compare-choices.ts';
@@ -80,6 +81,12 @@ describe('a config', () => {
     expect(configProblems({ workloads: { a: { state: sized, command: sqlite, readShare: 0.1 } } })).toEqual([]);
   });
 
+  it('describes limits only for a system that has some', () => {
+    const [plain, narrow] = describeSystems({ plain: {}, narrow: { limits: { core: { windowMessages: 1 } } } });
+    expect(plain).not.toHaveProperty('limits');
+    expect(narrow).toMatchObject({ limits: ' (windowMessages 1)', parts: { protocol: 'raft (windowMessages 1)' } });
+  });
+
   it('gives equal parts equal names, and different parts different names', () => {
     const systems = {
       raft: { core: raft({ preVote: false }) },
@@ -136,6 +143,11 @@ describe('the report of a config', () => {
       ['transport', '1 base', '2 zeromq'],
       ['storage', '1 <sqlite>', '2 base'],
     ]);
+  });
+
+  it('names the part to which the ratios of each ranking refer', () => {
+    const blocks = partsSection({ ...sample, cells, groups: [group] })?.blocks;
+    expect(JSON.stringify(blocks).match(/(?<=")÷ [^"]*/gu)).toEqual(['÷ raft', '÷ tcp', '÷ file']);
   });
 
   it('names systems and parts, and shows latency against load, in every format', () => {

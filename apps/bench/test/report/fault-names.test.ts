@@ -103,3 +103,12 @@ test('a first look opens with the faults that differ, folds the others away, and
     true,
   ]);
 });
+
+test('without the answers from virtual time, the summary keeps all faults', () => {
+  const faults = savedStudy(5, ['leader-killed', 'star'], ['star']);
+  const { sections } = reportDocument({ measured: { ...sampleResult(), faults } });
+  const blocks = sections.find(({ id }) => id === 'answer')?.blocks ?? [];
+  const rows = blocks.flatMap((block) => (block.kind === 'heat-map' ? block.rows.map(({ label }) => label) : []));
+  expect(rows).toContain('The leader is killed');
+  expect(sections.map(({ id }) => id)).not.toContain('other-faults');
+});
