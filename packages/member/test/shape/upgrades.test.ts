@@ -55,6 +55,17 @@ test('a large state is upgraded in many turns under load, and every read sees on
   expect([await cluster.states(), cluster.errors]).toEqual([times(3, { total, now: records(20_000) }), []]);
 });
 
+test('an entry of the leader itself does not block a trial that is copying the state', async () => {
+  const cluster = await started(shop({ total: 0, old: {} }), raft, ['a']);
+  await cluster.send('a', { type: 'set', path: 'old', value: records(20_000) });
+  // So much time passes in the trial's first step that the leader records it.
+  const unstored = vi.spyOn(StateShape.prototype, 'unstored').mockImplementationOnce(() => void (cluster.world.nowMs += 20_000));
+  await cluster.close('a');
+  await cluster.open('a', { state: shop({ total: 0, old: {} }, { version: 2, upgrade: () => undefined }) });
+  await cluster.advance(30_000).finally(() => unstored.mockRestore());
+  expect(cluster.versions()).toEqual([2]);
+});
+
 test('a lone member activates an upgrade that takes longer than its election timeout', async () => {
   const cluster = await started(shop({ total: 0 }), raft, ['a']);
   await cluster.deploy(shop({ total: 0 }, { version: 2, upgrade: () => void (cluster.world.nowMs += 5000) }));

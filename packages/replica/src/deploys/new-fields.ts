@@ -48,7 +48,10 @@ export class NewFields<M> {
 
   /** True until the leader has stored the defaults, which `upgrade` must find. A blank state has them already. */
   get holdsVersion(): boolean {
-    return (this.isDue || this.isSubmitted) && !(this.parts.apply.isBeforeFirstCommand && this.application.shape.isBlank);
+    const { shape, patches } = this.application;
+    if (!this.parts.apply.isBeforeFirstCommand) return this.isDue || this.isSubmitted;
+    // The patch of a restored cluster has no caller. It is the only one that can be in flight.
+    return !shape.isBlank && (this.isDue || patches.pendingBytes > 0);
   }
 
   private get isDue(): boolean {

@@ -142,7 +142,8 @@ export class UpgradeTrials<M> {
     const isOwn = asker === member.options.self;
     // The leader's copy must include the commands that it had proposed before it began to hold commands back.
     const isDraining = isOwn && (member.needsDrain || apply.applied < (member.core?.status().last ?? 0));
-    if (isDraining || apply.applied < index) return;
+    // A copy that has begun holds all entries back, so it must not wait for one, such as the leader's record of the time.
+    if (!apply.isCopied && (isDraining || apply.applied < index)) return;
     if (isOwn && attempt !== undefined && attempt.heldAtMs === undefined) this.hold(attempt);
     const startMs = member.now();
     const step = steps.next();
