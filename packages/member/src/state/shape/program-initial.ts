@@ -2,7 +2,7 @@ import { machineNameOf } from '../initial-state.ts';
 import { plainSize } from '../memory/plain-size.ts';
 import { isContainer } from '../mutations/patches/store.ts';
 import type { StateDefinition } from '../state-definition.ts';
-import { type Default, type Fields, fieldsOf, unknownFields, valueAt, withDefaults } from './fields.ts';
+import { changedValues, type Default, type Fields, fieldsOf, unknownFields, valueAt, withDefaults } from './fields.ts';
 
 export type Definition = Pick<
   StateDefinition<object, never, unknown>,
@@ -30,6 +30,7 @@ export class ProgramInitial {
   readonly #fieldsAt = new Map<number, Fields>();
   readonly #warnings = new Set<string>();
   #own: SharedFields | undefined;
+  #converted: ReturnType<typeof changedValues> | undefined;
 
   private constructor(definition: Definition) {
     this.#definition = definition;
@@ -44,6 +45,11 @@ export class ProgramInitial {
 
   get fields(): Fields {
     return (this.#own ??= this.share(fieldsOf(this.copy()))).fields;
+  }
+
+  /** The values of `initial` that the steps of `upgrade` change in a new cluster. */
+  get converted(): ReturnType<typeof changedValues> {
+    return (this.#converted ??= changedValues(this.copy(), this.#stateAt(this.#definition.version ?? 1)));
   }
 
   copy(): object {
@@ -67,7 +73,7 @@ export class ProgramInitial {
   }
 
   /** Returns the state with which a new cluster would reach a version. If `upgrade` fails on `initial`, that is `initial` itself. */
-  stateAt(version: number): object {
+  #stateAt(version: number): object {
     const [state, definition] = [this.copy(), this.#definition];
     try {
       for (let step = (definition.initialVersion ?? 1) + 1; step <= version; step++) definition.upgrade?.(state, step);
@@ -100,7 +106,7 @@ export class ProgramInitial {
   fieldsAt(version: number): Fields {
     const { upgrade, initialVersion = 1 } = this.#definition;
     if (upgrade === undefined || version <= initialVersion) return this.fields;
-    if (!this.#fieldsAt.has(version)) this.#fieldsAt.set(version, fieldsOf(this.stateAt(version), this.fields));
+    if (!this.#fieldsAt.has(version)) this.#fieldsAt.set(version, fieldsOf(this.#stateAt(version), this.fields));
     return this.#fieldsAt.get(version) as Fields;
   }
 

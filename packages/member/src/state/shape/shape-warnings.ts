@@ -1,5 +1,5 @@
 import { pathText } from '../mutations/patches/writes.ts';
-import { absentPaths, changedKind, changedValues, type Default, kindOf, valueAt } from './fields.ts';
+import { absentPaths, changedKind, type Default, kindOf, valueAt } from './fields.ts';
 import type { KnownFields } from './known-fields.ts';
 import type { Definition, ProgramInitial } from './program-initial.ts';
 
@@ -57,9 +57,7 @@ function staleVersion({ definition, program, first, isEdited }: Situation): stri
   if (upgrade === undefined || version <= initialVersion || !(initialVersion > 1 || (isEdited && first !== undefined)))
     return undefined;
   const original: unknown = initialVersion > 1 ? undefined : JSON.parse(first as string);
-  const found = changedValues(program.copy(), program.stateAt(version)).find(
-    ([path, own]) => original === undefined || (valueAt(original, path) ?? own) !== own,
-  );
+  const found = program.converted.find(([path, own]) => original === undefined || (valueAt(original, path) ?? own) !== own);
   if (found === undefined) return undefined;
   const [path, own, upgraded] = found.map((part, i) => (i === 0 ? pathText(found[0]) : JSON.stringify(part).slice(0, 100)));
   return (

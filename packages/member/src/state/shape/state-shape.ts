@@ -8,6 +8,9 @@ import { type Definition, ProgramInitial, type SharedFields } from './program-in
 import { shapeWarnings } from './shape-warnings.ts';
 import { tooOldText } from './whole-reads.ts';
 
+/** Known fields that need more heap than this are logged only when they change, or when a member asks. */
+const maxRepeatedBytes = 65_536;
+
 interface Current {
   readonly state: object;
   readonly version: number;
@@ -39,7 +42,7 @@ export class StateShape implements Shape {
   #view: object | undefined;
   #hasMetOther = false;
   /** What holds until the known fields or the version change. `isSettled` is true if this program would not change the known fields. */
-  #cached: { looksRenamed?: boolean; isSettled?: boolean; forgets?: boolean } = {};
+  #cached: { looksRenamed?: boolean; isSettled?: boolean; forgets?: boolean; hasWarned?: boolean } = {};
   /** True once this process has applied a patch that has the known fields. */
   #hasHeard = false;
 
@@ -228,7 +231,8 @@ export class StateShape implements Shape {
     if (this.isBlank) return { known: { fields: own }, defaults: [], isNeeded: !this.isShared };
     const next = nextKnownFields({ ...this.#known, state, own, deleted: this.#deleted }, this.#doubtful());
     // Members of Preview 7 may have come to disagree on the fields of an edited state, so each process says them once.
-    const known = next ?? (this.isEdited && !this.#hasHeard && !this.isGuess ? this.#known : undefined);
+    const isCheap = (this.shared?.bytes ?? 0) <= maxRepeatedBytes;
+    const known = next ?? (this.isEdited && isCheap && !this.#hasHeard && !this.isGuess ? this.#known : undefined);
     this.#cached.isSettled = known === undefined;
     const defaults = JSON.parse(JSON.stringify(this.#defaultsFor(state))) as Default[];
     return known && { known, defaults, isNeeded: this.#new.length > 0 };
@@ -275,7 +279,9 @@ export class StateShape implements Shape {
   }
 
   warnings(): readonly string[] {
-    if (this.isBlank) return [];
+    // Only a field that is unattended can give a new reason before the known fields change.
+    if (this.isBlank || (this.#cached.hasWarned === true && this.#unattended === undefined)) return [];
+    this.#cached.hasWarned = true;
     const [definition, program, { state }] = [this.#definition, this.#program, this.#current];
     const flags = { isEdited: this.isEdited, isDue: this.#isDue, looksRenamed: this.#looksRenamed };
     const all = shapeWarnings({ ...this.#known, ...flags, definition, program, state, added: this.#new, first: this.#first });
