@@ -16,8 +16,10 @@ export async function adoptStoredName(
   const written = isFailure(stored) ? undefined : stored.owner?.machine?.name;
   if (written?.startsWith(`${name} from `) !== true || machine.adoptName(written)) return undefined;
   const what = `the data was created with another initial state: it holds the state machine ${written}, but this program runs the state machine ${machine.name}`;
-  const advice =
-    'If you edited state.initial, undo that and use state.version and state.upgrade instead, or first move to mutations';
+  const isOtherKind = written[`${name} from `.length] !== machine.name[`${name} from `.length];
+  const advice = isOtherKind
+    ? 'A state cannot change between a list and an object, not even in upgrade. Undo that edit'
+    : 'If you edited state.initial, undo that and use state.version and state.upgrade instead, or first move to mutations';
   const order = written.includes('… (CRC-32 ')
     ? ' In an initial state of more than 100 characters, the order of the keys counts too.'
     : '';

@@ -105,7 +105,7 @@ test('a state that is a list may be edited too', async () => {
   await cluster.deploy(shop([5, 6]));
   expect(await cluster.states()).toEqual([[1]]);
   await cluster.close('a');
-  await expect(cluster.open('a', { state: shop({}) })).rejects.toThrow(/^E_SERVICE/u);
+  await expect(cluster.open('a', { state: shop({}) })).rejects.toThrow(/^E_SERVICE.*between a list and an object/u);
 });
 
 test('an edit counts in full until the first mutation, also after a snapshot', async () => {

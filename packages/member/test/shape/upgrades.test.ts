@@ -136,6 +136,13 @@ test.each([
   await expect(new Deployed({ state }, ['a']).start()).rejects.toThrow(message);
 });
 
+test('a new cluster reports an upgrade that reads a field of the shape before its initial', async () => {
+  const upgrade = (state) => void (state.count = state.total);
+  const cluster = await new Deployed({ state: shop({ count: 0 }, { version: 2, upgrade }) }, ['a']).start();
+  await cluster.states();
+  expect(cluster.warnings).toEqual([expect.stringMatching(/reads state\.total.*set initialVersion: 2/u)]);
+});
+
 test('versionOf refuses what no selector has got', () => expect(() => versionOf({})).toThrow(/takes the state that a selector/u));
 
 describe('a field that was deleted', () => {
@@ -154,6 +161,25 @@ describe('a field that was deleted', () => {
     const upgrade = (state) => void ([state.accounts, state.users] = [{ ...state.users }, undefined]);
     await cluster.deploy(shop({ total: 0, accounts: { admin: 1, guest: 2 } }, { version: 2, initialVersion: 2, upgrade }));
     expect([await cluster.states(), cluster.warnings]).toEqual([[{ total: 1, accounts: { guest: 2 } }], []]);
+  });
+
+  test('by one step stays deleted when a later step of the same activation moves its map', async () => {
+    const cluster = await started(shop({ total: 0, users: { admin: 1 } }), raft, ['a']);
+    const upgrade = (state, version) => void (version === 2 ? delete state.users.admin : rename('users', 'accounts')(state));
+    await cluster.deploy(shop({ total: 0, accounts: { admin: 1 } }, { version: 3, initialVersion: 3, upgrade }));
+    expect([await cluster.states(), cluster.warnings]).toEqual([
+      [{ total: 1, accounts: {} }],
+      [expect.stringContaining('lacks state.accounts.admin')],
+    ]);
+  });
+
+  test('is not silently taken for a new field with the same key', async () => {
+    const cluster = await started(shop({ total: 0, flags: { beta: 1 } }), raft, ['a']);
+    await cluster.send('a', drop('flags.beta'));
+    await cluster.deploy(
+      shop({ total: 0, now: {}, beta: 5 }, { version: 2, initialVersion: 2, upgrade: rename('flags', 'now') }),
+    );
+    expect(cluster.warnings).toEqual([expect.stringContaining('lacks state.beta')]);
   });
 
   test('is named before a version that may give it another key', async () => {

@@ -12,7 +12,7 @@
 
 import { directStore } from '../mutations/patches/store.ts';
 import { type Path, pathText } from '../mutations/patches/writes.ts';
-import { childOf, type Default, type Fields, keysIn, missingParts, valueAt } from './fields.ts';
+import { absentPaths, childOf, type Default, type Fields, keysIn, missingParts, valueAt } from './fields.ts';
 
 /** The part of a state's shape that patches replicate. */
 export interface KnownFields {
@@ -56,15 +56,26 @@ export function nextKnownFields(
   return marks.length > 0 ? next : { fields: next.fields };
 }
 
-/** Returns the parts of new fields that a state lacks, without those that were deleted before `upgrade` moved them. */
-export function defaultsFor(added: readonly Default[], { state, own, fields, deleted = [] }: Situation): readonly Default[] {
-  const moved = deleted.filter((path) => valueAt(own, path) === undefined);
-  const keys = new Set(moved.map((path) => path.at(-1)));
-  // A whole map may have been deleted, for which `upgrade` has made an empty one.
-  const innerKeys = new Set(moved.flatMap((path) => keysIn(valueAt(fields, path) as Fields)));
-  return added.flatMap((field) =>
-    [...missingParts(state, field)].filter(
-      ([, path]) => !keys.has(path.at(-1)) && !(path.length > field[1].length && innerKeys.has(path.at(-1) as string)),
-    ),
-  );
+/**
+ * Returns the parts of new fields that a state lacks. Just after `upgrade`, a part whose key was known elsewhere gets no default. It is
+ * `doubtful` unless it was deleted before, and `upgrade` has made its parent, as the renaming of a map does.
+ */
+export function defaultsFor(
+  added: readonly Default[],
+  { state, own, fields, deleted }: Situation,
+): { readonly defaults: readonly Default[]; readonly doubtful: readonly Path[] } {
+  const isGone = (path: Path): boolean => valueAt(own, path) === undefined;
+  const deletedKeys = new Set(deleted?.filter(isGone).map((path) => path.at(-1)));
+  const gone = deleted === undefined ? [] : absentPaths(fields, state).filter(isGone);
+  // One step of `upgrade` may have deleted a key of a map that another step has moved.
+  const innerKeys = new Set<unknown>(gone.flatMap((path) => keysIn(valueAt(fields, path) as Fields)));
+  const [defaults, doubtful] = [[] as Default[], [] as Path[]];
+  for (const field of added)
+    for (const part of missingParts(state, field)) {
+      const [, path] = part;
+      const [wasDeleted, isInside] = [deletedKeys.has(path.at(-1)), path.length > field[1].length];
+      if (!wasDeleted && !(isInside && innerKeys.has(path.at(-1)))) defaults.push(part);
+      else if (!wasDeleted || !isInside) doubtful.push(path);
+    }
+  return { defaults, doubtful };
 }

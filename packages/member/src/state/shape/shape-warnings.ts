@@ -46,7 +46,7 @@ function lostFields({ definition, program, state, unattended = [] }: Situation):
   const lost = absent.filter((path) => unattended.includes(path));
   if (lost.length === 0) return undefined;
   return (
-    `the data of ${definition.name} lacks ${named(lost)}, which initial has. A program without that field has removed it, perhaps on purpose, ` +
+    `the data of ${definition.name} lacks ${named(lost)}, which initial has. An upgrade or a program without that field may have removed it on purpose, ` +
     'so it does not get its default again. Set it in a mutation, or remove it from initial.'
   );
 }

@@ -229,12 +229,16 @@ export class StateShape implements Shape {
     if (!this.isBlank && (!this.#isDue || this.#cached.isSettled === true)) return undefined;
     const own = this.#program.fieldsAt(this.version);
     if (this.isBlank) return { known: { fields: own }, defaults: [], isNeeded: !this.isShared };
-    const next = nextKnownFields({ ...this.#known, state, own, deleted: this.#deleted }, this.#doubtful());
+    const found = this.#defaultsFor(state);
+    const next = nextKnownFields({ ...this.#known, state, own, deleted: this.#deleted }, [
+      ...this.#doubtful(),
+      ...found.doubtful,
+    ]);
     // Members of Preview 7 may have come to disagree on the fields of an edited state, so each process says them once.
     const isCheap = (this.shared?.bytes ?? 0) <= maxRepeatedBytes;
     const known = next ?? (this.isEdited && isCheap && !this.#hasHeard && !this.isGuess ? this.#known : undefined);
     this.#cached.isSettled = known === undefined;
-    const defaults = JSON.parse(JSON.stringify(this.#defaultsFor(state))) as Default[];
+    const defaults = JSON.parse(JSON.stringify(found.defaults)) as Default[];
     return known && { known, defaults, isNeeded: this.#new.length > 0 };
   }
 
@@ -245,12 +249,13 @@ export class StateShape implements Shape {
 
   /** Returns the state as this program sees it: with the defaults of the new fields, even before a patch has stored them. */
   view<State extends object>(state: State): State {
-    return this.#new.length === 0 ? state : ((this.#view ??= withDefaults(state, this.#defaultsFor(state))) as State);
+    return this.#new.length === 0 ? state : ((this.#view ??= withDefaults(state, this.#defaultsFor(state).defaults)) as State);
   }
 
   /** Returns the defaults that a skipped deploy may have stored before a step of `upgrade`. Undefined if `initial` cannot be edited. */
   unstored(): readonly Default[] | undefined {
-    if (this.isBlank || this.#definition.runsOnLeader !== true) return undefined;
+    if (this.#definition.runsOnLeader !== true) return undefined;
+    if (this.isBlank) return [];
     const { state } = this.#current;
     const added = this.#new.flatMap((field) => [...missingParts(state, field)]);
     // One step may remove a field, and a later one read it, because a deploy between them has added it again.
@@ -288,9 +293,13 @@ export class StateShape implements Shape {
     return all.filter((text) => program.isNewWarning(text));
   }
 
-  #defaultsFor(state: object): readonly Default[] {
-    if (!this.#isDue) return [];
-    return defaultsFor(this.#new, { ...this.#known, state, own: this.#program.fields, deleted: this.#deleted });
+  #defaultsFor(state: object): ReturnType<typeof defaultsFor> {
+    return defaultsFor(this.#isDue ? this.#new : [], {
+      ...this.#known,
+      state,
+      own: this.#program.fields,
+      deleted: this.#deleted,
+    });
   }
 
   #firstFields(): KnownFields {

@@ -27,9 +27,10 @@ export function trialOf(
       // Further down, a missing key is commonly a lookup in a map.
       if (path.length > 1 || valueAt(shape.shared?.fields, path) !== undefined || valueAt(program.fields, path) !== undefined)
         return;
-      warn(
-        `reads ${pathText(path)}, which this data has never had. If a skipped deploy has added that field, check what upgrade has made of it.`,
-      );
+      const advice = shape.isBlank
+        ? `If initial has the shape of version ${to}, set initialVersion: ${to}.`
+        : 'If a skipped deploy has added that field, check what upgrade has made of it.';
+      warn(`reads ${pathText(path)}, which this data has never had. ${advice}`);
     },
     onShared: (path) =>
       warn(
