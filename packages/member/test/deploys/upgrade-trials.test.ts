@@ -45,6 +45,7 @@ describe.each(protocols)('an upgrade that fails on %s', (_, core) => {
   it('is tried again after a command', async () => {
     const cluster = await failed();
     await cluster.send('a', { email: 'B' });
+    await cluster.advance(500);
     expect(cluster.versions()).toEqual([1, 1, 1]);
     await cluster.advance(5100);
     expect(await cluster.states()).toEqual(times(3, { email: 'b' }));

@@ -44,6 +44,7 @@ test.each(Object.entries({ raft, multiPaxos, zab }))(
     await cluster.members.n1.execute({ type: 'add' });
     await deploy(3000);
     expect((await cluster.leader()).status().failedUpgrade?.problem).toMatch(/too slow.* 3000 ms/u);
+    expect(counts.runs).toBeLessThanOrEqual(5);
     expect(counts.terms).toBeLessThanOrEqual(3);
     const { runs } = counts;
     await cluster.members.n1.execute({ type: 'add' });
