@@ -65,7 +65,7 @@ export class ProgramInitial {
     return shared;
   }
 
-  /** Returns the outermost fields of `initial` that `known` lacks. Their values must not be changed. */
+  /** Returns the outermost fields of `initial` that `known` lacks. The result is cached, so callers must not modify it. */
   unknownIn(known: Fields): readonly Default[] {
     if (known === this.fields) return [];
     if (!this.#unknown.has(known)) this.#unknown.set(known, [...unknownFields(this.copy(), known)]);

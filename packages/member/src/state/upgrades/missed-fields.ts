@@ -2,7 +2,7 @@ import { isContainer } from '../mutations/patches/store.ts';
 import type { Path } from '../mutations/patches/writes.ts';
 import { type Default, valueAt } from '../shape/fields.ts';
 
-/** An edit may add a field to each of very many records. Their first ones stand for all. */
+/** An edit may add a field to each of very many records. Only this many fields are watched. */
 const maxWatched = 1000;
 
 /**
