@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
-import { hasGo } from '../../src/studies/versus/embedded/libraries.ts';
+import { hasGo } from '../../src/studies/versus/go-build.ts';
 
 const program = fileURLToPath(new URL('../../bin/quorate-bench.mjs', import.meta.url));
 

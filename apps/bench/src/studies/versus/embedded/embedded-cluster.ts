@@ -1,7 +1,5 @@
-import { spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { removeTemporary } from '@quorate/storage-file/internal';
 import type { Closable } from '../../../measure/child-processes.ts';
@@ -9,6 +7,7 @@ import type { Slice } from '../../../report/result/scorecard.ts';
 import { freePorts } from '../../../systems/processes/free-ports.ts';
 import { cpuClock } from '../scorecard/cpu-clock.ts';
 import { untilIdle } from '../scorecard/until-idle.ts';
+import { startJsonProcess } from '../json-process.ts';
 import { commandBytes, snapshotEntries } from './libraries.ts';
 import type { Library } from './libraries.ts';
 import type { LoadReply, MemberRequest, MemberSettings, MemberStatus } from './member-requests.ts';
@@ -110,31 +109,6 @@ export class EmbeddedCluster implements Closable {
 }
 
 function startMember({ name, program }: Library, settings: MemberSettings): MemberProcess {
-  const [file, ...argv] = program;
-  const child = spawn(file, [...argv, JSON.stringify(settings)], { stdio: ['pipe', 'pipe', 'pipe'] });
-  let logTail = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (logTail = (logTail + text).slice(-2000)));
-  child.on('error', (error) => (logTail += error.message));
-  child.stdin.on('error', () => undefined); // The missing reply reports that the process has ended.
-  const closed = new Promise((resolve) => child.once('close', resolve));
-  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-  return {
-    pid: child.pid ?? 0,
-    async ask(request) {
-      child.stdin.write(`${JSON.stringify(request)}\n`);
-      const timer = setTimeout(() => {
-        logTail += `\nIt did not reply within ${request.ms + timeoutMs} ms.`;
-        child.kill('SIGKILL');
-      }, request.ms + timeoutMs);
-      const line = await lines.next();
-      clearTimeout(timer);
-      if (line.done !== true) return JSON.parse(line.value) as unknown;
-      await closed;
-      throw new Error(`a member of ${name} ended: ${logTail.trim()}`);
-    },
-    async close() {
-      child.kill('SIGKILL');
-      await closed;
-    },
-  };
+  const member = startJsonProcess(`a member of ${name}`, [...program, JSON.stringify(settings)]);
+  return { ...member, ask: (request) => member.ask(request, request.ms + timeoutMs) };
 }

@@ -1,7 +1,6 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BenchRun } from '../../../measure/bench-run.ts';
+import { buildGo } from '../go-build.ts';
 
 export const commandBytes = 256;
 /** The number of entries between two snapshots. The libraries' defaults differ widely, so all get this one. */
@@ -30,25 +29,9 @@ export function quorateLibrary(protocol: string): Library {
   };
 }
 
-/** True if Go is in the PATH. */
-export function hasGo(): boolean {
-  return spawnSync('go', ['version']).error === undefined;
-}
-
-/**
- * Builds the program for hashicorp/raft and Dragonboat into the run's directory. Go caches the modules and the compiled packages, so
- * only the first build needs the network and much time. Rejects with Go's output if the build fails.
- */
-export async function buildPeers({ directory, children }: Pick<BenchRun, 'directory' | 'children'>): Promise<readonly Library[]> {
-  const program = join(directory, 'peers');
-  await children.using(
-    () => startBuild(program),
-    async ({ problem }) => {
-      const text = await problem;
-      if (text !== undefined)
-        throw new Error(`go build failed. It needs Go 1.25 or newer and, the first time, a Go module proxy.\n${text}`);
-    },
-  );
+/** Builds the program for hashicorp/raft and Dragonboat. */
+export async function buildPeers(run: Pick<BenchRun, 'directory' | 'children'>): Promise<readonly Library[]> {
+  const program = await buildGo(run, 'peers', '1.25');
   return [
     {
       name: 'hashicorp/raft',
@@ -67,25 +50,4 @@ export async function buildPeers({ directory, children }: Pick<BenchRun, 'direct
         'entries kept after a snapshot. Goroutines call Propose and Release, as in its own benchmark.',
     },
   ];
-}
-
-function startBuild(program: string): { readonly problem: Promise<string | undefined>; close(): Promise<void> } {
-  const child = spawn('go', ['build', '-mod=readonly', '-buildvcs=false', '-o', program, '.'], {
-    cwd: fileURLToPath(new URL('native/peers', packageRoot)),
-    env: { ...process.env, GOWORK: 'off' },
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  let output = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-2000)));
-  child.on('error', (error) => (output += error.message));
-  const problem = new Promise<string | undefined>((resolve) => {
-    child.once('close', (code) => resolve(code === 0 ? undefined : output.trim()));
-  });
-  return {
-    problem,
-    async close() {
-      child.kill('SIGKILL');
-      await problem;
-    },
-  };
 }
