@@ -93,6 +93,7 @@ const commands: Readonly<Record<CommandName, Command>> = {
       'client and with gRPC, etcd with its fastest connection setup. Needs etcd in the PATH (Debian: etcd-server, etcd-client).',
       'With --all, warmed-up clusters take turns in short time slices. That needs Linux or macOS and takes under an hour. Without a flag for',
       'a program, --all uses the copy that the interop tests of a checkout installed, or else the one in the PATH.',
+      'The part official builds the official Go client of etcd, and has one round for each of --starts. Without Go, --all leaves it out.',
       'With --embedded, the load runs inside the leader, with 1, 64 and 1024 commands in flight or --in-flight. Needs Go, on Linux or macOS.',
       exits,
       '',

@@ -1,11 +1,15 @@
 import type { FlagValue } from '@quorate/server/service';
+import { hasGo } from '../studies/versus/go-build.ts';
 import { findSoftware } from '../studies/versus/scorecard/find-software.ts';
 import { runScorecard } from '../studies/versus/scorecard/run-scorecard.ts';
+import { officialGoVersion } from '../studies/versus/scorecard/stages.ts';
 import { listOf } from './command-line.ts';
 import { runCommand } from './run-command.ts';
 import { runSettings } from './run-settings.ts';
 import type { CommandIo } from './command-io.ts';
 import { unavailableExit } from './exit-codes.ts';
+
+const noGo = `E_PROGRAM: there is no go in the PATH, which builds etcd's official client. Install Go ${officialGoVersion} or newer (https://go.dev/dl).`;
 
 const placeholders: Readonly<Record<string, string>> = {
   '--etcd': 'PATH',
@@ -27,8 +31,10 @@ export function scorecardCommand(
   const parts = listOf(values, 'parts');
   const text = (name: string): string => String(values.get(name) ?? '');
   const software = findSoftware(parts, { etcd: text('etcd'), etcdctl: text('etcdctl'), zookeeper: text('zookeeper') });
-  for (const problem of software.problems) io.stderr(`${problem}\n`);
-  if (software.problems.length > 0) return Promise.resolve(unavailableExit);
+  const arePartsNamed = given.has('parts');
+  const problems = [...software.problems, ...(arePartsNamed && parts.includes('official') && !hasGo() ? [noGo] : [])];
+  for (const problem of problems) io.stderr(`${problem}\n`);
+  if (problems.length > 0) return Promise.resolve(unavailableExit);
   const settings = runSettings(values);
   const options = {
     parts,
@@ -37,6 +43,7 @@ export function scorecardCommand(
     starts: Number(values.get('starts')),
     sliceMs: Number(values.get('slice-ms')),
     checkPerfRounds: Number(values.get('check-perf-rounds')),
+    arePartsNamed,
     software,
   };
   return runCommand(
@@ -45,7 +52,7 @@ export function scorecardCommand(
       argv: withoutAbsolutePaths(argv),
       values,
       settings,
-      calibrateMs: settings.quick || given.has('parts') ? 150 : 750,
+      calibrateMs: settings.quick || arePartsNamed ? 150 : 750,
       measure: (run) => runScorecard(run, options),
     },
     io,

@@ -10,7 +10,7 @@ import { findSoftware } from '../../src/studies/versus/scorecard/find-software.t
 import { partNames, scoreRows } from '../../src/studies/versus/scorecard/rows.ts';
 import type { ScoreRow } from '../../src/studies/versus/scorecard/rows.ts';
 import { scoreOf } from '../../src/studies/versus/scorecard/score.ts';
-import { checkPerfSides, floorSide } from '../../src/studies/versus/scorecard/stages.ts';
+import { checkPerfSides, floorSide, officialLoads } from '../../src/studies/versus/scorecard/stages.ts';
 import { stagesOf } from '../../src/studies/versus/scorecard/select-stages.ts';
 import { untilIdle } from '../../src/studies/versus/scorecard/until-idle.ts';
 import { runWorkers } from '../../src/measure/slices/run-workers.ts';
@@ -129,7 +129,8 @@ it.each([3, 6])('with %i starts, equal systems differ in at most 5 of 100 compar
 
 it('measures the sides of all rows, and no others for a part', () => {
   const names = (parts: readonly string[]): string[] => stagesOf(parts).flatMap(({ sides }) => sides.map(({ name }) => name));
-  const measured = new Set([...names(partNames), floorSide, ...Object.values(checkPerfSides)]);
+  const ownSides = [checkPerfSides, ...officialLoads.map(({ sides }) => sides)].flatMap((sides) => Object.values(sides));
+  const measured = new Set([...names(partNames), floorSide, ...ownSides]);
   expect(measured).toEqual(new Set(scoreRows.flatMap(({ of, to }) => [of, ...to])));
   expect(names(['grpc'])).toEqual(['Quorate, gRPC', 'etcd, 1 connection']);
 });
@@ -157,7 +158,7 @@ it('ends a slice with nothing in flight, and counts failures apart', async () =>
 
 it('renders the report from its JSON', async () => {
   const scorecard: Scorecard = {
-    parts: ['grpc', 'check-perf', 'control'],
+    parts: ['grpc', 'check-perf', 'control', 'official'],
     protocol: 'raft',
     rounds: 8,
     sliceMs: 800,
@@ -168,7 +169,9 @@ it('renders the report from its JSON', async () => {
       'etcd, 1 connection': slices(steady(1000)),
       'Quorate, TCP': slices(steady(1000)),
       'Quorate, TCP, second cluster': slices(around(1100)),
-      [checkPerfSides.quorate]: slices([1400, 1600]),
+      [checkPerfSides.quorate]: [...slices([1400], { slowestMs: 600 }), ...slices([1600], { slowestMs: 200 })],
+      'Quorate, official, 100 callers': slices([4000]),
+      'etcd, official, 100 callers': slices([2000]),
       [checkPerfSides.etcd]: slices([1000, 1000]),
     },
   };
@@ -189,6 +192,8 @@ it('renders the report from its JSON', async () => {
   const page = readFileSync(markdown, 'utf8').replaceAll(/[\u00A0\u202F]/gu, ' ');
   expect(page).toContain('64 in flight ÷ etcd | 3000/s | 1000/s | 3.00 | 2.94–3.06 |\n');
   expect(page).toContain('| (range 1.40–1.60) |\n');
+  expect(page).toMatch(/puts, 100 callers ÷ etcd [^\n]* 2\.00 .*\n.*CPU[^\n]*100 callers ÷ etcd [^\n]* 0\.50 .*\n\| gRPC puts/u);
+  expect(page).toContain('| Quorate, check perf | 400 ms | 600 ms |\n\n');
   expect(page).toContain('## Figures\n\nOther load on this machine disturbed rounds of puts.');
   expect(page).toContain('64 in flight ÷ etcd | 1 | 8 | ± 2 % | 3.00 |');
   expect(page).toContain('| Quorate, gRPC | 3000/s | 333 | 33.3 |');
@@ -206,6 +211,7 @@ it.skipIf(lacks.shebangs)('finds programs at the locations that its errors advis
   const none = { etcd: '', etcdctl: '', zookeeper: '' };
   const installed = join(folder, 'interop');
   expect(findSoftware(['zeromq', 'http2'], none, installed).problems).toEqual([]);
+  expect(findSoftware(['official'], none, installed).problems).toEqual([expect.stringContaining('--etcd PATH')]);
   expect(findSoftware(partNames, none, installed).problems.join('\n')).toMatch(
     /--etcd PATH.*\n.*--etcdctl PATH.*\n.*--zookeeper JARS.*\n.*no java/u,
   );

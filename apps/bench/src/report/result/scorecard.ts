@@ -9,6 +9,8 @@ export interface Slice {
   readonly seconds: number;
   /** The median latency. It is measured only with one operation in flight. */
   readonly p50Ms?: number;
+  /** The longest latency. Only the parts `official` and `check-perf` measure it. */
+  readonly slowestMs?: number;
   /** The CPU time of all members, from the first request until they were idle again. */
   readonly memberCpuSeconds: number;
   /** The part of `memberCpuSeconds` that was spent after the last response. */

@@ -18,6 +18,9 @@ const loads: Readonly<Record<string, string>> = {
     '64 sessions with 10 requests in flight each, on znodes of 100 bytes; writes go to all members. ZooKeeper has a heap of 1 000 MB; a longer warm-up may raise its rates.',
 };
 
+const official =
+  'etcd’s official Go client, v3.7.4, on 100 connections that are spread over the members and opened beforehand. Each caller waits for its put of a new key with 256 bytes of value. A round starts a fresh cluster of each product, which gets three loads without a warm-up or a pause: 100 000 puts from 1 000 callers (cold), the same again (warm), and 50 000 puts from 100 callers.';
+
 const checkPerf =
   'Stock etcdctl on a fresh cluster: 1 000 clients put new keys. A run lasts 60 s, so there are few rounds. The tool sends at most 15 000 puts a second, and is a heavy client on the same cores: both cap the ratio. CPU time is read before it deletes its keys.';
 
@@ -29,10 +32,11 @@ export function methodSection({ parts, rounds, starts = 1, sliceMs, stages }: Sc
     'After a slice the bench waits until the cluster is idle. The CPU time of this late work, such as snapshots and garbage collection, is divided among the slices that wrote to the cluster, in proportion to their operations. It also lengthens them by that time divided by the number of cores. Later writeback by the kernel is not counted.',
     'Members have default flags, and stores a quota of 8 GiB. A store is compacted between slices once its history has as many versions as it has keys. That counts as late work; etcd rarely writes so much in one start.',
     'The ratio of a start is the Hodges–Lehmann estimate over all its rounds. The ratio of a row is the geometric mean of its starts. The interval is Student’s t over the starts, but at least as wide as the signed-rank interval over all rounds. With fewer than three starts, ratio and interval come from all rounds together.',
-    'Every side has its own client process. Both products get the same gRPC client: it writes prebuilt frames in batches, sends no deadline, and does not decode responses to puts and gets. Stock clients use more CPU. The native client is @quorate/client with callbacks.',
+    'Every side has its own client process. Both products get the same gRPC client: it writes prebuilt frames in batches, sends no deadline, and does not decode responses to puts and gets. Stock clients, which the parts official and check-perf use instead, need more CPU. The native client is @quorate/client with callbacks.',
     'All loads except the leases are closed loops: a client sends its next request when it has the response.',
   ];
   const rows = [
+    ...(parts.includes('official') ? [{ cells: ['official', '–', official] }] : []),
     ...stagesOf(parts).map(({ name, sides }) => {
       const lengths = new Set(sides.map(({ sliceFactor }) => whole(sliceMs * sliceFactor)));
       return { cells: [name, `${[...lengths].join(' or ')} ms`, loads[name] ?? ''] };

@@ -2,7 +2,7 @@ import type { Scorecard } from '../result/scorecard.ts';
 import { controlPart } from '../../studies/versus/scorecard/rows.ts';
 import { chargedSlices, figureOf, sumOfSlices } from '../../studies/versus/scorecard/score.ts';
 import type { Score } from '../../studies/versus/scorecard/score.ts';
-import { checkPerfSides, floorSide, stages } from '../../studies/versus/scorecard/stages.ts';
+import { checkPerfSides, floorSide, officialLoads, stages } from '../../studies/versus/scorecard/stages.ts';
 import { median } from '../../measure/statistics/median.ts';
 import { minRounds } from '../../measure/statistics/paired-ratio.ts';
 import { minStarts } from '../../studies/versus/scorecard/ratio-over-starts.ts';
@@ -13,6 +13,7 @@ import { boundsColumn } from '../sections/bounds.ts';
 import type { BoundsColumn } from '../sections/bounds.ts';
 
 const sideNames: readonly string[] = [
+  ...officialLoads.flatMap(({ sides }) => Object.values(sides)),
   ...stages.flatMap(({ sides }) => sides.map(({ name }) => name)),
   ...Object.values(checkPerfSides),
 ];
@@ -31,7 +32,12 @@ export function scoreSections(scores: readonly Score[], context: ScoreContext): 
   const { disturbed } = context;
   const doubts = disturbed.length === 0 ? [] : [prose(`Other load on this machine disturbed rounds of ${listed(disturbed)}.`)];
   return [
-    { id: 'figures', heading: 'Figures', brief: true, blocks: [...doubts, ...figureBlocks(scores)] },
+    {
+      id: 'figures',
+      heading: 'Figures',
+      brief: true,
+      blocks: [...doubts, ...figureBlocks(scores), ...slowestBlocks(context.card)],
+    },
     { id: 'resolution', heading: 'Precision', brief: true, blocks: resolutionBlocks(scores) },
     { id: 'cpu', heading: 'CPU use', brief: true, blocks: cpuBlocks(context) },
   ];
@@ -47,6 +53,15 @@ function figureBlocks(scores: readonly Score[]): readonly Block[] {
       `Times are median latencies unless the row says CPU. An interval needs ${minStarts} starts or ${minRounds} rounds; with fewer, the parentheses show the range from the lowest to the highest round.`,
     ),
   ];
+}
+
+function slowestBlocks({ slices }: Scorecard): readonly Block[] {
+  const rows = sideNames.flatMap((side) => {
+    const times = (slices[side] ?? []).flatMap(({ slowestMs }) => slowestMs ?? []);
+    return times.length === 0 ? [] : [{ cells: [side, duration(median(times)), duration(Math.max(...times))] }];
+  });
+  const names = columns('side', '>median round', '>worst round');
+  return rows.length === 0 ? [] : [{ kind: 'table', caption: 'The slowest put', columns: names, rows }];
 }
 
 /** Formats both sides of a score, their ratio, its bounds, and a warning if `operations` failed. */
@@ -126,7 +141,7 @@ function cpuBlocks({ card, cores }: ScoreContext): readonly Block[] {
   return [
     { kind: 'table', caption: 'CPU per operation, and cores in use', columns: names, rows },
     prose(
-      `If members and client together use nearly all ${cores} cores, both costs limit the rate, so the client’s share pulls a ratio towards 1. The client has one thread, and is the bottleneck if it nears one core. “Late” is the share of the members’ CPU time spent after the last response of a slice.`,
+      `If members and client together use nearly all ${cores} cores, both costs limit the rate, so the client’s share pulls a ratio towards 1. Except for etcd’s own clients, the client has one thread, and is the bottleneck if it nears one core. “Late” is the share of the members’ CPU time spent after the last response of a slice.`,
     ),
   ];
 }

@@ -26,7 +26,8 @@ export function scorecardDocument(result: BenchResult, card: Scorecard): ReportD
     ({ name, foreignCpuShare = 0, stealShare = 0 }) => `${name} ${percentage(foreignCpuShare + stealShare)}`,
   );
   const caveats = [
-    settings.quick && '--quick uses a tenth of the keys, watchers and leases that the rows name, and almost no warm-up',
+    settings.quick &&
+      '--quick uses a tenth of the keys, watchers, leases and official client’s puts that the report names, and almost no warm-up',
     shares.length > 0 &&
       `other processes, the kernel and other guests took this share of the CPU in a stage’s worst start: ${shares.join('; ')}`,
   ].filter((sentence) => sentence !== false);

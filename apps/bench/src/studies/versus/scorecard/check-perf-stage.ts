@@ -6,11 +6,10 @@ import type { RunningEtcdctl } from '../../../systems/processes/etcdctl.ts';
 import type { Slice, StageRecord } from '../../../report/result/scorecard.ts';
 import { readCheckPerf } from '../check-perf.ts';
 import { cpuClock } from './cpu-clock.ts';
+import { freshRounds } from './fresh-rounds.ts';
 import type { StageContext } from './run-stage.ts';
 import { checkPerfSides } from './stages.ts';
-import { startProduct } from './start-product.ts';
 import { StoreMaintenance } from './store-maintenance.ts';
-import { shuffled } from '../../../measure/shuffle.ts';
 
 /** When CPU time is read. etcdctl writes for 60 s and then deletes its keys, which must not count towards the puts. */
 const countedMs = 59_500;
@@ -26,27 +25,19 @@ export async function checkPerfStage(
   context: StageContext,
   { etcdctl, rounds }: { readonly etcdctl: string; readonly rounds: number },
 ): Promise<void> {
-  const { run, card } = context;
-  for (let round = 0; round < rounds; round++) {
-    const found = new Map<string, Slice>();
-    for (const name of shuffled(['quorate', 'etcd'] as const, context.random)) {
-      const title = `check-perf, ${name}, round ${round + 1}`;
-      const startMs = performance.now();
-      run.progress.begin(title);
-      const { slice, errors, shares } = await run.children.scope(async (own) => {
-        const cluster = await own(() => startProduct(name, context));
-        const target = { endpoints: cluster.endpoints, program: etcdctl };
-        return follow(await own(() => startEtcdctl(['check', 'perf', '--load=xl'], target)), cluster, context);
+  await freshRounds(context, 'check-perf', rounds, async ({ product, title, cluster, own }) => {
+    const tool = await own(() =>
+      startEtcdctl(['check', 'perf', '--load=xl'], { endpoints: cluster.endpoints, program: etcdctl }),
+    );
+    const { slice, errors, shares } = await follow(tool, cluster, context);
+    for (const { text, count } of errors)
+      context.run.warnings.push({
+        code: 'lost-operations',
+        cell: undefined,
+        text: `${title}: ${count} puts failed with "${text}"`,
       });
-      for (const { text, count } of errors)
-        run.warnings.push({ code: 'lost-operations', cell: undefined, text: `${title}: ${count} puts failed with "${text}"` });
-      card.stages.push({ name: title, seconds: (performance.now() - startMs) / 1000, ...shares });
-      found.set(checkPerfSides[name], { start: round, ...slice });
-      run.progress.done();
-    }
-    // Ratios pair the slices by their position, so only complete rounds count.
-    for (const [side, slice] of found) (card.slices[side] ??= []).push(slice);
-  }
+    return { slices: { [checkPerfSides[product]]: slice }, shares };
+  });
 }
 
 async function follow(tool: RunningEtcdctl, cluster: RunningCluster, { sizes }: StageContext): Promise<Checked> {
@@ -63,16 +54,13 @@ async function follow(tool: RunningEtcdctl, cluster: RunningCluster, { sizes }: 
   const shares = cpuShares(before, readCpu([], membersAfter + loadCpuSeconds));
   const { stdout, stderr } = await tool.result;
   const memberCpuSeconds = membersAfter - membersBefore;
-  const { putsPerSecond } = readCheckPerf(`${stdout}\n${stderr}`, memberCpuSeconds);
+  const { putsPerSecond, slowestMs } = readCheckPerf(`${stdout}\n${stderr}`, memberCpuSeconds);
   const errors = [...stdout.matchAll(/FAIL: ERROR\((.*)\) -> (\d+)$/gmu)].map(([, text = '', count]) => ({
     text,
     count: Number(count),
   }));
   const lost = errors.reduce((sum, { count }) => sum + count, 0);
   // Derive the duration from the throughput that etcdctl reports, so that the report shows the same rate.
-  return {
-    slice: { operations, lost, seconds: operations / putsPerSecond, memberCpuSeconds, lateCpuSeconds: 0, loadCpuSeconds },
-    errors,
-    shares,
-  };
+  const slice = { operations, lost, seconds: operations / putsPerSecond, memberCpuSeconds, lateCpuSeconds: 0, loadCpuSeconds };
+  return { slice: { ...slice, ...(slowestMs !== undefined && { slowestMs }) }, errors, shares };
 }

@@ -46,7 +46,7 @@ export function findSoftware(parts: readonly string[], given: SoftwarePaths, ins
   };
   const missing = (name: 'etcd' | 'etcdctl'): string =>
     `there is no ${name} ${paths[name] === name ? 'in the PATH' : `at ${paths[name]}`}. Give its path with --${name} PATH. ${install} oracle --install-only`;
-  if (clusters.has('etcd') || parts.includes('check-perf'))
+  if (clusters.has('etcd') || parts.includes('check-perf') || parts.includes('official'))
     need('etcd', versionOf(paths.etcd, '--version', /etcd Version: (\S+)/u), missing('etcd'));
   if (parts.includes('check-perf'))
     need('etcdctl', versionOf(paths.etcdctl, 'version', /etcdctl version: (\S+)/u), missing('etcdctl'));

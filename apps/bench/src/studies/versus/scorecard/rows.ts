@@ -1,4 +1,4 @@
-import { checkPerfSides, floorSide } from './stages.ts';
+import { checkPerfSides, floorSide, officialLoads } from './stages.ts';
 
 /** A row of the `versus --all` report. Higher is better for a rate, and lower for CPU time and latency. */
 export interface ScoreRow {
@@ -13,6 +13,14 @@ export interface ScoreRow {
 }
 
 const checkPerf = { part: 'check-perf', of: checkPerfSides.quorate, to: [checkPerfSides.etcd] };
+const official = (figure: ScoreRow['figure'], what: string): ScoreRow[] =>
+  officialLoads.map(({ text, sides }) => ({
+    part: 'official',
+    text: `${what}, ${text} ÷ etcd`,
+    figure,
+    of: sides.quorate,
+    to: [sides.etcd],
+  }));
 const zooKeeperWrites = { part: 'zookeeper', of: 'Quorate, setData', to: ['ZooKeeper, setData'] };
 
 /** The part that compares two identical clusters, to show the noise of the method. */
@@ -20,6 +28,8 @@ export const controlPart = 'control';
 
 /** All rows, in the order of the report. */
 export const scoreRows: readonly ScoreRow[] = [
+  ...official('rate', 'Official client’s puts'),
+  ...official('cpu', 'Members’ CPU per put of the official client'),
   {
     part: 'native',
     text: 'Native puts, 64 in flight ÷ etcd’s fastest client',

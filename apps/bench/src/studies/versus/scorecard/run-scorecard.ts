@@ -7,6 +7,7 @@ import { seededRandom } from '../../../measure/statistics/random.ts';
 import { versusSizes } from '../run-versus.ts';
 import { checkPerfStage } from './check-perf-stage.ts';
 import type { Software } from './find-software.ts';
+import { officialStage } from './official-stage.ts';
 import { runStage } from './run-stage.ts';
 import type { StageContext } from './run-stage.ts';
 import { stagesOf } from './select-stages.ts';
@@ -15,6 +16,8 @@ import { stagesOf } from './select-stages.ts';
 export interface ScorecardOptions extends Pick<Scorecard, 'parts' | 'protocol' | 'rounds' | 'sliceMs'> {
   readonly starts: number;
   readonly checkPerfRounds: number;
+  /** True if `--parts` chose the parts. */
+  readonly arePartsNamed: boolean;
   readonly software: Software;
 }
 
@@ -22,12 +25,16 @@ export interface ScorecardOptions extends Pick<Scorecard, 'parts' | 'protocol' |
  * Measures the selected parts. Every stage has its first start before any has its second, so that each row is sampled at several
  * times of the run. A stage that fails is reported and not started again; the others continue.
  */
-export async function runScorecard(run: BenchRun, { checkPerfRounds, software, ...asked }: ScorecardOptions): Promise<void> {
+export async function runScorecard(
+  run: BenchRun,
+  { checkPerfRounds, arePartsNamed, software, ...asked }: ScorecardOptions,
+): Promise<void> {
   const { progress, settings, directory } = run;
   const starts = Math.min(asked.starts, asked.rounds);
   const card: Scorecard = { ...asked, starts, versions: software.versions, slices: {}, stages: [] };
   run.scorecard = card;
   const stages = stagesOf(card.parts);
+  const hasOfficial = card.parts.includes('official');
   const hasCheckPerf = card.parts.includes('check-perf');
   for (const { sides, isSimultaneous } of stages) {
     const warmUpSeconds = 12 + 15 * sides.length;
@@ -35,6 +42,7 @@ export async function runScorecard(run: BenchRun, { checkPerfRounds, software, .
     progress.expect(starts, warmUpSeconds);
     progress.expect(card.rounds, isSimultaneous === true ? Math.max(...sliceSeconds) : sliceSeconds.reduce((a, b) => a + b));
   }
+  if (hasOfficial) progress.expect(2 * asked.starts, settings.quick ? 5 : 20);
   if (hasCheckPerf) progress.expect(2 * checkPerfRounds, 72);
   const share = settings.quick ? 0.1 : 1;
   const sizes = { ...versusSizes, keys: versusSizes.keys * share, watchers: 10_000 * share, leases: 100_000 * share };
@@ -42,6 +50,7 @@ export async function runScorecard(run: BenchRun, { checkPerfRounds, software, .
   const { etcd, etcdctl, zookeeper } = software;
   const random = seededRandom(settings.seed);
   const context: StageContext = { run, card, sizes, random, roundTripMs, protocol: card.protocol, directory, etcd, zookeeper };
+  if (hasOfficial) await officialStage(context, { rounds: asked.starts, isNamed: arePartsNamed });
   const failed = new Set<string>();
   for (let start = 0; start < starts; start++)
     for (const stage of stages.filter(({ name }) => !failed.has(name)))

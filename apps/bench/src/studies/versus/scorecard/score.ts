@@ -56,7 +56,8 @@ export function figureOf(slice: Slice, figure: ScoreRow['figure'], cores: number
 
 /** Adds up several slices. */
 export function sumOfSlices(slices: readonly Slice[]): Slice {
-  const sum = (field: Exclude<keyof Slice, 'p50Ms' | 'start'>): number => slices.reduce((all, slice) => all + slice[field], 0);
+  const sum = (field: Exclude<keyof Slice, 'p50Ms' | 'slowestMs' | 'start'>): number =>
+    slices.reduce((all, slice) => all + slice[field], 0);
   return {
     operations: sum('operations'),
     lost: sum('lost'),

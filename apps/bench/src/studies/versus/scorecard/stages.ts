@@ -28,6 +28,23 @@ export const floorSide = 'sync + round trip';
 /** The names under which the runs of `etcdctl check perf` are recorded. */
 export const checkPerfSides = { quorate: 'Quorate, check perf', etcd: 'etcd, check perf' } as const;
 
+/** The oldest Go that builds etcd's official client. */
+export const officialGoVersion = '1.26';
+
+interface OfficialLoad {
+  readonly text: string;
+  readonly callers: number;
+  readonly puts: number;
+  readonly sides: Readonly<Record<'quorate' | 'etcd', string>>;
+}
+
+/** The loads of etcd's official client, in the order in which a fresh cluster gets them. */
+export const officialLoads: readonly OfficialLoad[] = [
+  { text: '1 000 callers, cold', callers: 1000, puts: 100_000 },
+  { text: '1 000 callers, warm', callers: 1000, puts: 100_000 },
+  { text: '100 callers', callers: 100, puts: 50_000 },
+].map((load) => ({ ...load, sides: { quorate: `Quorate, official, ${load.text}`, etcd: `etcd, official, ${load.text}` } }));
+
 const puts = (inFlight: number, connections: number): LoadShape => ({ kind: 'put', inFlight, connections, at: 'leader' });
 const gets = (connections: number): LoadShape => ({ kind: 'get', inFlight: 256, connections, at: 'leader' });
 const native = 0;
