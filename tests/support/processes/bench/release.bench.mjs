@@ -1,9 +1,11 @@
-// Compares this checkout with a release: the CPU time of an embedded member's command, and the pause in a failover. The two take turns.
+// Compares this checkout with a release: the CPU time of an embedded member's command and of the store's put, and the pause in a
+// failover. The two take turns.
 // Usage: node tests/support/processes/bench/release.bench.mjs --release COMMIT|CHECKOUT [--starts 6] [--trials 20] [--scale 1]
-//   [--parts member-1,member-64,member-1024,member-killed,member-frozen,groups-killed] [--sync-delay 2ms]
+//   [--parts member-1,member-64,member-1024,put-1000,member-killed,member-frozen,groups-killed] [--sync-delay 2ms]
 // A commit is built in a temporary folder. The number in a part's name is its commands in flight, and --scale multiplies all counts.
+// In put-1000, the callers share 100 gRPC connections to all members of the store.
 // Each start and each trial has new clusters, so the 95 % intervals in parentheses cover the differences between equal clusters.
-// With fewer than six starts or trials, the parentheses hold ranges.
+// With fewer than six starts or trials, the parentheses hold ranges. The CPU parts also report each side's worst start.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -16,7 +18,7 @@ import { failoverMs, failovers } from './write-path/failover.mjs';
 
 const flags = readFlags({
   release: '',
-  parts: ['member-1', 'member-64', 'member-1024', ...Object.keys(failovers)],
+  parts: ['member-1', 'member-64', 'member-1024', 'put-1000', ...Object.keys(failovers)],
   starts: 6,
   trials: 20,
   scale: 1,
@@ -52,16 +54,23 @@ async function costs(name, checkouts) {
     for (const [i, label] of labels.entries())
       samples[label].push({ 'CPU µs each': figures[i]['CPU µs each'], 'per second': figures[i]['per second'] });
   }
-  return samples;
+  report(name, samples, intervals);
+  // A median hides the starts that are much worse than the others, for example because they have many full collections.
+  report(`${name}, worst start`, { this: [worstOf(samples.this)], release: [worstOf(samples.release)] });
 }
 
-function pauses(name, checkouts) {
+function worstOf(starts) {
+  const all = (figure) => starts.map((start) => start[figure]);
+  return { 'CPU µs each': Math.max(...all('CPU µs each')), 'per second': Math.min(...all('per second')) };
+}
+
+async function pauses(name, checkouts) {
   const trial = async (checkout) => ({ 'pause in ms': await scope((own) => failoverMs(own, name, checkout, flags.scale)) });
-  return measureRounds(checkouts, trial, { rounds: flags.trials });
+  report(name, await measureRounds(checkouts, trial, { rounds: flags.trials }), intervals);
 }
 
 await delaySyncs(flags['sync-delay']);
 await main(async (own) => {
   const checkouts = { this: root, release: isCheckout ? resolve(flags.release) : await build(own, found.stdout.trim()) };
-  for (const name of flags.parts) report(name, await (name in failovers ? pauses : costs)(name, checkouts), intervals);
+  for (const name of flags.parts) await (name in failovers ? pauses : costs)(name, checkouts);
 });

@@ -1,9 +1,10 @@
 // What a call with 256 bytes costs three processes with Raft and files, cold and warm. `cold` is the first fifth of the warm-up. With
 // --baseline, this checkout and another built one take turns in slices of about 0.1 s, so that the machine's noise affects both alike.
 // Usage: node tests/support/processes/bench/write-path.bench.mjs [--baseline CHECKOUT] [--rounds 20] [--scale 1] [--sync-delay 2ms]
-//   [--parts member-1,member-64,member-1024,records-1,records-16,records-1024,space,put,get,health,table]
+//   [--parts member-1,member-64,member-1024,records-1,records-16,records-1024,space,put,put-1000,get,health,table]
 //   [--heap default|tuned] [--state commands|mutations] [--profile FOLDER]
-// The number in a part's name is its commands in flight; put and get use gRPC. --scale multiplies all counts.
+// The number in a part's name is its commands in flight; put and get use gRPC, and put-1000 has 100 connections to all members.
+// --scale multiplies all counts.
 // Three flags apply to this checkout only: --heap tuned lets the embedding programs call tuneHeap, --state mutations changes the records
 // with mutations, and --profile records the warm rounds with perf, into FOLDER/PART.data.
 // In the report, `this` is this checkout. Parentheses hold 95 % intervals, or ranges with fewer than six rounds.

@@ -80,11 +80,13 @@ async function openTable(own, version) {
   return { members, call: writeOverHttp(members, put) };
 }
 
-/** Keeps 64 calls in flight on one connection to the store's leader. Gets are linearizable. */
-async function openStore(own, version, method) {
+/** Each caller waits for its call. A single connection goes to the store's leader, and more go to all members. Gets are linearizable. */
+async function openStore(own, version, method, { callers = 64, connectionCount = 1 } = {}) {
   const cluster = await openService(own, version, 'kv');
   const { members } = cluster;
-  const connection = await own(async () => new GrpcConnection(members[await cluster.leader()].url));
+  const leader = await cluster.leader();
+  const connect = (_, i) => own(() => new GrpcConnection(members[(leader + i) % members.length].url));
+  const connections = await Promise.all(Array.from({ length: connectionCount }, connect));
   const keys = Array.from({ length: 10_000 }, (_, i) => Buffer.from(`/objects/${(i * 7919) % 10_000}`));
   const requests = {
     Put: keys.map((key) => PutRequest.encode(PutRequest.create({ key, value: Buffer.alloc(256, key) }))),
@@ -93,14 +95,15 @@ async function openStore(own, version, method) {
   let calls = 0;
   const call = (name, count) => {
     const [path, end] = [`/etcdserverpb.KV/${name}`, calls + count];
-    const keepCalling = async () => {
+    const keepCalling = async (_, caller) => {
+      const connection = connections[caller % connectionCount];
       while (calls < end) {
         const request = requests[name][calls++ % keys.length];
         const outcome = await new Promise((resolve) => connection.call(path, request, resolve));
         if (outcome !== 'succeeded') throw new Error(`a call of ${path} has failed`);
       }
     };
-    return Promise.all(Array.from({ length: 64 }, keepCalling));
+    return Promise.all(Array.from({ length: callers }, keepCalling));
   };
   if (method === 'Range') await call('Put', keys.length);
   return { members, call: (count) => call(method, count) };
@@ -118,6 +121,10 @@ export const subjects = {
   'records-1024': { open: embedded('records', 1024), warmUp: 400_000 },
   space: { open: embedded('space', 256), warmUp: 100_000 },
   put: { open: (own, version) => openStore(own, version, 'Put'), warmUp: 200_000 },
+  'put-1000': {
+    open: (own, version) => openStore(own, version, 'Put', { callers: 1000, connectionCount: 100 }),
+    warmUp: 400_000,
+  },
   get: { open: (own, version) => openStore(own, version, 'Range'), warmUp: 400_000 },
   health: { open: openHealth, warmUp: 100_000 },
   table: { open: openTable, warmUp: 100_000 },
