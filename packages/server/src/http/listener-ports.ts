@@ -7,6 +7,12 @@ import { acceptTls, Certificates } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import { isSecure } from '@quorate/member/assembly';
 
+/**
+ * The connections that may wait to be accepted, if the system allows that many. A client that finds Node's default of 511 used up tries
+ * again only after a second.
+ */
+const backlog = 4096;
+
 /** The open ports of a service's listener. */
 export interface ListenerPorts<S extends Server = Server> {
   /** The requested URLs in their original order, with port 0 replaced by the port that the system chose. */
@@ -107,7 +113,7 @@ function openAll<S extends Server>(urls: readonly string[], options: ListenerPor
         done(listenFailure(address, error));
       });
       // Workers of `node:cluster` that shared the port would answer from the states of different members.
-      server.listen({ host: address.host, port: address.port, exclusive: true }, () => {
+      server.listen({ host: address.host, port: address.port, exclusive: true, backlog }, () => {
         server.removeAllListeners('error');
         // Accepting a connection can fail later if the process runs out of file descriptors. The port stays open then.
         server.on('error', () => undefined);
