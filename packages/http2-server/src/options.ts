@@ -48,7 +48,7 @@ export interface Http2ServerOptions {
   readonly patienceMs: number;
   /**
    * How long the acknowledgement of the first PING after DATA may be delayed, so that it can share a write with other frames.
-   * Keep it far below the clients' ping timeouts. Default 0.
+   * Keep it far below the clients' ping timeouts. The bandwidth probe of grpc-go, which has none, may wait 20 times as long. Default 0.
    */
   readonly pingDelayMs: number;
 }
