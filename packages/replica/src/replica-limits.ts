@@ -146,8 +146,8 @@ export function derivedLimits(given?: GivenLimits): ReplicaLimits {
       windowBytes,
       windowMessages: 512,
       memoryBytes: 2 * windowBytes,
-      // An explicit `memoryBytes` also applies while all entries are applied.
-      appliedBytes: larger(mib, given?.core?.memoryBytes),
+      // A larger cache outlives minor garbage collections. An explicit `memoryBytes` also applies while all entries are applied.
+      appliedBytes: larger(mib / 4, given?.core?.memoryBytes),
       messageBytes: chunkBytes,
       tailBytes: 2 * windowBytes,
     },

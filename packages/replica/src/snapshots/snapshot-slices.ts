@@ -35,14 +35,14 @@ export class SnapshotSlices {
    * next.
    */
   next(untilMs: number): Uint8Array | Failure {
-    const buffer = (this.buffers[this.count++ % 2] ??= new Uint8Array(sliceBytes + pullBytes + snapshotTrailerBytes));
-    buffer.set(this.rest);
+    this.count += 1;
+    let buffer = this.append(0, this.rest);
     let filled = this.rest.length;
     do {
       const chunk = this.reader.next(pullBytes);
       if (chunk === undefined) return this.end(buffer, filled);
       if (isFailure(chunk)) return chunk;
-      buffer.set(chunk, filled);
+      buffer = this.append(filled, chunk);
       filled += chunk.length;
     } while (filled < sliceBytes && this.host.monotonicMs() < untilMs);
     const beyondPage = (this.offset + filled) % pageBytes;
@@ -51,6 +51,22 @@ export class SnapshotSlices {
     this.offset += slice.length;
     this.checksum = this.host.crc32(slice, this.checksum);
     return slice;
+  }
+
+  /**
+   * Copies `chunk` behind the `filled` bytes of the current buffer, and returns that buffer. It grows only as needed: a buffer lives
+   * until its write is done, which under load is long enough to become garbage that only a full collection frees.
+   */
+  private append(filled: number, chunk: Uint8Array): Uint8Array {
+    const needed = filled + chunk.length + snapshotTrailerBytes;
+    let buffer = this.buffers[this.count % 2];
+    if (buffer === undefined || buffer.length < needed) {
+      const grown = new Uint8Array(needed < pullBytes ? pullBytes : sliceBytes + pullBytes + snapshotTrailerBytes);
+      if (buffer !== undefined) grown.set(buffer.subarray(0, filled));
+      buffer = this.buffers[this.count % 2] = grown;
+    }
+    buffer.set(chunk, filled);
+    return buffer;
   }
 
   private end(buffer: Uint8Array, filled: number): Uint8Array {

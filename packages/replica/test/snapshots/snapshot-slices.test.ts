@@ -24,6 +24,8 @@ function slicesOf(state: Uint8Array, chunkBytes: number) {
 test.each([
   { stateBytes: 0, chunkBytes: 1, sliceMs: 1 },
   { stateBytes: 20_000, chunkBytes: 333, sliceMs: 0 },
+  { stateBytes: 65_533, chunkBytes: 65_533, sliceMs: Infinity },
+  { stateBytes: 65_536, chunkBytes: 4096, sliceMs: Infinity },
   { stateBytes: 400_000, chunkBytes: 5000, sliceMs: 3 },
   { stateBytes: 2_000_000, chunkBytes: 65_535, sliceMs: Infinity },
 ])('slices are the state and its checksum, and last while the next is read: %o', ({ stateBytes, chunkBytes, sliceMs }) => {
@@ -43,6 +45,11 @@ test.each([
   const whole = Buffer.concat([...written, writing]);
   expect(whole.subarray(head.length, -4).equals(state)).toBe(true);
   expect([crc32(whole, 0), seen.closed]).toEqual([snapshotResidue, 1]);
+});
+
+test('a small state gets a small buffer', () => {
+  const slice = slicesOf(new Uint8Array(20_000), 333).slices.next(Infinity) as Uint8Array;
+  expect([slice.length, slice.buffer.byteLength]).toEqual([20_004, 65_536]);
 });
 
 test('a failure of the reader is passed on', () => {

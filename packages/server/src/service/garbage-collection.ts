@@ -1,7 +1,10 @@
 import v8 from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
-/** This is twice the default `appliedBytes`, so a buffer in the log's cache survives at most one collection and stays young. */
+/**
+ * The buffers of this many bytes of commands, and those that have survived the last collection, must stay below V8's 8 MiB. A buffer
+ * that survives twice is promoted, so this must also be well above `appliedBytes` and the commands in flight.
+ */
 const minorEveryBytes = 2 * 2 ** 20;
 /** V8 lets a larger heap grow further between full collections, and such a heap is mostly the program's own. */
 const smallHeapBytes = 128 * 2 ** 20;
