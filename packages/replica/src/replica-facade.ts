@@ -63,7 +63,9 @@ export function toPromise<T = Uint8Array>(
   return new Promise((resolve, reject) => {
     checkCallOptions(options, 0);
     const signal = options?.signal;
-    if (signal?.aborted === true) {
+    // Most calls cannot be aborted, and do without the closures below.
+    if (!signal) return begin((error, result) => (error === undefined ? resolve(result as T) : reject(error)));
+    if (signal.aborted) {
       reject(new ConsensusError('E_ABORTED', 'the signal was aborted before the call.', 'not-applied'));
       return;
     }
@@ -79,6 +81,6 @@ export function toPromise<T = Uint8Array>(
       if (error !== undefined) reject(error);
       else resolve(result as T);
     });
-    if (!answered && signal) unlisten = whenAborted(signal, aborted);
+    if (!answered) unlisten = whenAborted(signal, aborted);
   });
 }
