@@ -46,7 +46,7 @@ export interface ReplicaHooks {
   marksOf?(peer: MemberId): ((sequence: number) => boolean) | undefined;
   /** Returns the peers' progress that is not in the journal yet, for the option `peerProgress` of a replica that shares the journal. */
   takePeerProgress?(): readonly IncarnationProgress[];
-  /** Returns a few fields of `status()` at a fraction of its cost, for a node that reads them for all its groups after a failover. */
+  /** Returns a few fields of `status()` at a fraction of its cost, for callers that read them often. */
   outline?(): Pick<ReplicaStatus, 'config' | 'role'> & { readonly snapshot: { readonly bytes: number } };
   /** Returns the leader while it is known to be working. */
   leader?(): MemberContact | undefined;

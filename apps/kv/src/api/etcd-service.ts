@@ -241,7 +241,7 @@ export class EtcdService implements ApiContext {
     if (!this.passesLoadShedding(call.path, call.socket)) return this.fail(call, etcdErrors.tooManyRequests);
     const route = routes.get(call.path);
     if (route === undefined || !this.serves(call.path)) return this.fail(call, unknownMethod(call.path));
-    if (call.requiresLeader && this.options.replica.status().leader === undefined) return this.fail(call, etcdErrors.noLeader);
+    if (call.requiresLeader && !this.hasLeader()) return this.fail(call, etcdErrors.noLeader);
     if (this.startupBarrier.holds(call.path))
       return this.startupBarrier.wait(
         (failure) => (failure === undefined ? this.handle(call) : this.fail(call, failure)),
@@ -269,11 +269,17 @@ export class EtcdService implements ApiContext {
     return Math.min(call.deadlineMs, this.options.host.monotonicMs() + this.options.requestTimeoutMs);
   }
 
+  private hasLeader(): boolean {
+    const { replica } = this.options;
+    return replica.hooks?.progress().hasLeader ?? replica.status().leader !== undefined;
+  }
+
   private refreshTerm(): void {
     const now = this.options.host.monotonicMs();
     if (now - this.termReadMs < termAgeMs) return;
     this.termReadMs = now;
-    this.header.setTerm(this.options.replica.status().role?.epoch.round ?? 0);
+    const { replica } = this.options;
+    this.header.setTerm((replica.hooks?.outline?.() ?? replica.status()).role?.epoch.round ?? 0);
   }
 }
 

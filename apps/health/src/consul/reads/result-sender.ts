@@ -10,8 +10,9 @@ const chunkTimeoutMs = 10_000;
 
 /** Sets the headers that Consul's clients expect of every read. */
 export function setReadHeaders({ response, member }: Call, index: number): void {
+  const hasLeader = member.replica.hooks?.progress().hasLeader ?? member.replica.status().leader !== undefined;
   response.setHeader('X-Consul-Index', Math.max(index, 1));
-  response.setHeader('X-Consul-KnownLeader', String(member.replica.status().leader !== undefined));
+  response.setHeader('X-Consul-KnownLeader', String(hasLeader));
   response.setHeader('X-Consul-LastContact', 0);
 }
 
