@@ -66,9 +66,23 @@ const minBackgroundMs = 0.5;
 const maxBackgroundSteps = 32;
 
 /**
- * The main loop of a member, and the path of every write. One turn passes the inbox to the core and drains its effects. It
- * appends to the journal, sends the messages that need no sync, and syncs. It then sends the messages that waited for the sync,
- * applies committed entries, and replies to callers.
+ * The main loop of a member, and the path of every write. The core, which is the consensus protocol, does no I/O: it takes inputs, and
+ * says which effects it wants. A turn gives it all inputs of one iteration of the event loop, and then carries out those effects
+ * together, so that many commands share one message and one sync.
+ *
+ * Five steps are essential, and are numbered in `turn`:
+ *
+ * 1. The core gets the messages in the inbox, and learns which of its writes have become durable.
+ * 2. The core is woken if one of its timeouts has passed.
+ * 3. The callers' commands and reads go to the core, or to the leader if another member leads.
+ * 4. The core is drained: its entries are appended to the journal, its messages are sent, and committed entries are applied, which
+ *    answers their callers. A message that promises durability waits in the outbox until its write is durable. On a fast disk the sync
+ *    ends within this step, and the core is drained again. Otherwise a later turn reports the write in step 1.
+ * 5. Reads whose index has been applied are answered, and the links are flushed.
+ *
+ * A cluster would commit without the calls between those steps. They enforce limits and deadlines, and serve features such as
+ * membership, versions and the comparison of states. Most features are phases of the `ControlPlane`, which a turn skips unless something
+ * has woken it. Work that no caller waits for, such as a snapshot, comes last and gets a slice of time.
  *
  * All inputs wait in the inbox until the end of the event loop iteration. So messages are handled before timeouts, no function is
  * re-entered, and a single `catch` handles all errors.
@@ -139,16 +153,56 @@ export class Turn<M> {
   };
 
   private turn(): void {
-    const { member, control, driver, proposals, intake, clock, eras, reads, snapshots, links } = this.parts;
+    const { member, control, driver, intake, eras, reads, snapshots, links } = this.parts;
     member.counters.turns += 1;
     snapshots.guard.update();
+
+    // 1. Messages and durable writes.
     this.takeInbox();
+    const now = this.beginWork();
+    driver.reportDurable();
+    this.checkLimits(now);
+
+    // 2. Timeouts.
+    if (now >= driver.nextDeadlineMs()) member.step({ type: 'wake' });
+    control.visit(control.beforeCommands, now);
+
+    // 3. Commands and reads.
+    const isHeld = intake.take(now);
+    if (this.parts.backlog.exists || reads.hasBacklog) this.parts.clientServer?.logAdvances(member.options.self);
+    if (eras?.sealing.isActive !== true) reads.flush(now);
+
+    // 4. The core's effects.
+    this.drainAll();
+    if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
+    if (!member.alive) return;
+    this.followProgress(now);
+
+    // 5. Answers and messages.
+    reads.answer();
+    this.parts.divergence?.proceed(now);
+    this.parts.clientServer?.flush();
+    links.flush();
+
+    this.storeCommit(now);
+    this.workInBackground();
+    control.visit(control.stopping, now);
+    if (member.alive) this.planNext(now, isHeld && !intake.holdsCommands());
+  }
+
+  /** Runs the users' callbacks that have waited for their time, and returns the time of this turn. */
+  private beginWork(): number {
+    const { member } = this.parts;
     this.beginRound();
     member.callbacks.work();
     const now = member.now();
     member.share?.beginTurn(this.parts);
-    driver.reportDurable();
+    return now;
+  }
 
+  /** Fails the calls and transfers whose time is over, updates the load limits, and looks after the links. */
+  private checkLimits(now: number): void {
+    const { member, control, proposals, intake, reads, links } = this.parts;
     proposals.refusals.expire(now);
     proposals.observe(now);
     intake.observe(now);
@@ -157,28 +211,14 @@ export class Turn<M> {
     control.visit(control.transfers, now);
     if (member.diskHealth.isStalled) links.endAll(member.diskHealth.linkReason);
     links.proceed(now);
-    if (now >= driver.nextDeadlineMs()) member.step({ type: 'wake' });
-    control.visit(control.beforeCommands, now);
+  }
 
-    const isHeld = intake.take(now);
-    if (this.parts.backlog.exists || reads.hasBacklog) this.parts.clientServer?.logAdvances(member.options.self);
-    if (eras?.sealing.isActive !== true) reads.flush(now);
-    this.drainAll();
-    if (member.share?.beginTrim(now, links.watch.isQuiescent) === true) this.drainAll();
-    if (!member.alive) return;
-
+  /** Lets the features react to the entries that were committed and applied in this turn. */
+  private followProgress(now: number): void {
+    const { clock, control, journalWatch } = this.parts;
     clock.follow(now);
     control.visit(control.afterCommands, now);
-    this.parts.journalWatch.checkLag(now);
-    reads.answer();
-    this.parts.divergence?.proceed(now);
-    this.parts.clientServer?.flush();
-    links.flush();
-    this.storeCommit(now);
-
-    this.workInBackground();
-    control.visit(control.stopping, now);
-    if (member.alive) this.planNext(now, isHeld && !intake.holdsCommands());
+    journalWatch.checkLag(now);
   }
 
   /** On a node a round lasts until all replicas have had their turns, so the budget begins the rounds itself. */
