@@ -56,6 +56,16 @@ describe('without a leader', () => {
     expect(failed(answer)).toEqual([14, 'etcdserver: no leader']);
   });
 
+  test.for([
+    [undefined, 0],
+    [{ progress: () => ({ hasLeader: true }) }, 0],
+    [{ progress: () => ({ hasLeader: false }) }, 14],
+  ] as const)('such a client is served while the hooks, or else the status, know a leader: %#', async ([hooks, code]) => {
+    Object.assign(server.replica, { hooks });
+    const request = RangeRequest.encode(RangeRequest.create({ key: bytes('a') }));
+    expect((await client.call('/etcdserverpb.KV/Range', request, { hasleader: 'true' })).code).toBe(code);
+  });
+
   test('a read-only txn of serializable ranges is local, any other one waits', async () => {
     server.replica.leading = false;
     const range = (serializable: boolean): RequestOp =>
