@@ -23,6 +23,7 @@ export async function answeringFirst(urls: readonly URL[], secureContext: Secure
       sent.on('timeout', () => sent.destroy()).on('error', reject);
       sent.end();
     });
+  // If no endpoint answers, the order stays, and the real request reports the cause.
   const first = await hedged(probe, () => true, urls.length).catch(() => undefined);
   return first === undefined ? urls : [first, ...urls.filter((url) => url !== first)];
 }
