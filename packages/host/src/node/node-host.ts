@@ -6,7 +6,6 @@ import { detach } from '../detach.ts';
 import { secureRandom } from '../secure-random.ts';
 import { createTimers } from '../timers.ts';
 import { createTurn } from '../turn.ts';
-import { acceptFirst } from './accept-first.ts';
 import { fastestCrc32 } from './fastest-crc32.ts';
 
 const withoutNodeGlobals =
@@ -26,7 +25,7 @@ export function nodeHost(): NodeHost {
   if (typeof setImmediate !== 'function') throw argumentError(withoutNodeGlobals);
   // `setImmediate` marks the end of a turn: it runs after Node has read all sockets that were readable in this iteration of the
   // event loop.
-  const turn = createTurn(acceptFirst());
+  const turn = createTurn((run) => setImmediate(run));
   const timers = createTimers(() => performance.now());
   // The key is not imported, because an import of internals would tie this package to one version of the interface.
   const probe = { [Symbol.for('quorate.probePool')]: (done: () => void) => randomFill(new Uint8Array(1), () => done()) };
