@@ -16,8 +16,7 @@ test.each(Object.keys(scripts).filter((path) => readFileSync(join(root, path), '
 );
 
 test.each([
-  ['apps/sim/bench/events.bench.mjs --workload kv-lite', '--workload does not take "kv-lite". Choose among kv, '],
-  ['apps/sim/bench/events.bench.mjs --seeds 0', '--seeds takes a number above 0, not "0".'],
+  [`${services}/failover.bench.mjs --trials 0`, '--trials takes a number above 0, not "0".'],
   [`${services}/failover.bench.mjs --losses kill,frieze`, '--losses does not take "frieze".'],
   [`${services}/release.bench.mjs --release docs`, '--release docs is neither a commit nor a built checkout.'],
   [`${services}/release.bench.mjs --release . --sync-delay 2s`, 'not "2s"'],

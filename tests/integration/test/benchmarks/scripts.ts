@@ -12,15 +12,12 @@ export interface TinyRun {
   readonly rival?: () => Promise<string>;
 }
 
-/** Every benchmark script that the manual or a README names. etcd, etcdctl, Redis and Chromium are those of `.ci/install`. */
+/** Every benchmark script that the manual or a README names. etcd, etcdctl and Redis are those of `.ci/install`. */
 export const scripts: Readonly<Record<string, TinyRun>> = {
   'apps/examples/bench/sqlite-state.bench.mjs': { args: '--seconds 0.2 --rows 2000' },
   'apps/health/bench/consul.bench.mjs': { rival: software.consul, args: '--rounds 1 --seconds 0.2 --warm-up 100' },
   'apps/health/bench/redis-failover.bench.mjs': { args: '--trials 1 --systems sentinel,raft --faults kill,requested' },
   'apps/kv/bench/capacity.bench.mjs': { nodeFlags: ['--expose-gc'], args: '--keys 2000' },
-  'apps/kv/bench/memory.bench.mjs': { args: '--memory-mib 256 --input large-values' },
-  'apps/sim/bench/events.bench.mjs': { args: '--seeds 1 --seconds 2 --baseline .' },
-  'apps/sim/bench/plans.bench.mjs': { args: '--protocols raft --seconds 2 --bugs send-gates' },
   'apps/table/bench/dynalite.bench.mjs': {
     rival: async () => join(await software.dynalite(), 'node_modules/dynalite/cli.js'),
     args: '--rounds 1 --seconds 0.05 --warm-up 100',
@@ -35,14 +32,12 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   'packages/raft/bench/core.bench.mjs': {},
   'packages/server/bench/scans.bench.mjs': { args: '1000' },
   'packages/shards/bench/snapshot-pause.bench.mjs': { args: '4' },
-  'tests/browser/bench/playground.bench.mjs': { args: '--rounds 1' },
   [`${services}/etcd.bench.mjs`]: { args: '--etcd etcd --rounds 1 --keys 1000' },
   [`${services}/failover.bench.mjs`]: { args: '--trials 1 --protocols raft' },
   [`${services}/protocol-change.bench.mjs`]: { args: '--mebibytes 1 --trials 1' },
   [`${services}/ranges.bench.mjs`]: { args: '--keys 1000 --seconds 0.2' },
   [`${services}/recovery.bench.mjs`]: { args: '--mebibytes 64' },
   [`${services}/replacement.bench.mjs`]: { args: '--mebibytes 1 --protocols raft --seconds 0.2' },
-  [`${services}/stale-reads.bench.mjs`]: { args: '--protocols raft --tries 10' },
   [`${services}/transports.bench.mjs`]: { args: '--pairs 1 --seconds 0.1' },
   [`${services}/release.bench.mjs`]: { args: '--release . --starts 1 --trials 1 --scale 0.005' },
   [`${services}/write-path.bench.mjs`]: { args: '--rounds 1 --scale 0.005 --heap tuned --state mutations --baseline .' },
