@@ -450,7 +450,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/http2-server
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/interface
       '@quorate/replica':
         specifier: workspace:*
@@ -606,7 +606,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/host
       '@quorate/interface':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/interface
       '@quorate/kv':
         specifier: workspace:^

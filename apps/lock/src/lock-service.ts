@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
 import { processMemory } from '@quorate/server/service';
 import type { Counter, ServiceListener, MemberFlags, Metrics, ServiceContext, ServiceDefinition } from '@quorate/server/service';
-import { requestTimeoutOf } from '@quorate/server/internal';
+import { prefixedGauge, requestTimeoutOf } from '@quorate/server/internal';
 import { createAuthenticator, type Authenticator } from './access/authenticator.ts';
 import { lockClientGuard } from './access/native-guard.ts';
 import { lockBackup, restoreMarginFlag } from './backup/backup-definition.ts';
@@ -148,8 +148,7 @@ function measure(metrics: Metrics, { machine, listener, zooKeeper }: Measured): 
     const totals = decodeLockReply(machine.query(lockQueries.totals()));
     const { waits, observers } = listener.waiting();
     const { connections, requests, watches } = zooKeeper.load();
-    const gauge = (name: string, help: string, value: number) =>
-      ({ kind: 'gauge', name: `quorate_lock_${name}`, help, value }) as const;
+    const gauge = prefixedGauge('quorate_lock');
     const here = [
       gauge('waiting_requests', 'Requests that wait for locks at this member.', waits),
       gauge('observers', 'Observers of elections at this member.', observers),

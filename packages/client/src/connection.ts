@@ -1,7 +1,6 @@
 import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { Admission, Hello, LinkId, MemberId, RuntimeMessage, TransportHandlers } from '@quorate/interface';
-import { fragmentsBit, pacedClientVersion, PacedTransport } from '@quorate/interface/internal';
-import { Alarm } from './alarm.ts';
+import { Alarm, fragmentsBit, pacedClientVersion, PacedTransport } from '@quorate/interface/internal';
 import { EndpointList } from './endpoint-list.ts';
 import type { ResolvedClientOptions } from './options.ts';
 import { Scout } from './scout.ts';
@@ -202,7 +201,7 @@ export class Connection {
     this.#refusal = undefined;
     this.attempts++;
     this.#dialUntilMs = now + this.#dialTimeoutMs();
-    this.#dialAlarm.by(this.#dialUntilMs);
+    this.#dialAlarm.set(this.#dialUntilMs);
     this.#options.transport.setPeers([{ id: position + 1, urls: [this.#endpoints.url(position)] }]);
   }
 
@@ -230,7 +229,7 @@ export class Connection {
     this.#options.transport.setPeers([]);
     this.#position = choice.position;
     this.#startsAtMs = choice.notBeforeMs;
-    this.#dialAlarm.by(choice.notBeforeMs);
+    this.#dialAlarm.set(choice.notBeforeMs);
   }
 
   #dialDue(): void {
@@ -241,7 +240,7 @@ export class Connection {
       const silence = `no answer within ${this.#dialTimeoutMs()} ms`;
       return this.#dialFailed(this.#refusal ?? this.#lastErrors.get(this.#position) ?? silence);
     }
-    this.#dialAlarm.by(Math.min(this.#startsAtMs, this.#dialUntilMs));
+    this.#dialAlarm.set(Math.min(this.#startsAtMs, this.#dialUntilMs));
   }
 
   #noteFailure(reason: string): void {
@@ -289,7 +288,7 @@ export class Connection {
     // Do not dial from here, because the transport is still in its handshake. The timer or the transport's next error starts the
     // next dial.
     this.#dialUntilMs = this.#now();
-    this.#dialAlarm.by(this.#dialUntilMs);
+    this.#dialAlarm.set(this.#dialUntilMs);
     return { refuse: text };
   }
 

@@ -1,5 +1,5 @@
 import type { ClientLoggedIn, ClientResults, ReadChoice, RuntimeMessage, SessionOpened } from '@quorate/interface';
-import { Alarm } from './alarm.ts';
+import { Alarm } from '@quorate/interface/internal';
 import { answersOf, isRetryable } from './answer.ts';
 import { CommandWindow } from './command-window.ts';
 import { Connection } from './connection.ts';
@@ -99,8 +99,8 @@ export class NativeClient {
     if (window.pending + (isCommand ? this.#ids.pending + this.#ids.inFlight : 0) === 0) progress.began();
     (operation.id === undefined ? window : this.#ids).add(operation);
     this.#login.retry();
-    this.#alarm.by(operation.deadlineMs);
-    this.#alarm.by(progress.stalledAtMs);
+    this.#alarm.set(operation.deadlineMs);
+    this.#alarm.set(progress.stalledAtMs);
     this.#scheduleFlush();
     return operation;
   }
@@ -200,7 +200,7 @@ export class NativeClient {
 
   #maySend({ backoff }: ProgressTracker | Login, now: number): boolean {
     if (now >= backoff.untilMs) return true;
-    this.#sendAlarm.by(backoff.untilMs);
+    this.#sendAlarm.set(backoff.untilMs);
     return false;
   }
 
@@ -353,7 +353,7 @@ export class NativeClient {
     this.#ids.each(visit);
     this.#queries.each(visit);
     this.#watchStall(now);
-    this.#alarm.by(nextMs);
+    this.#alarm.set(nextMs);
   }
 
   /** Fails over to another member if pending commands or reads have stalled. */
@@ -380,7 +380,7 @@ export class NativeClient {
     const late = now >= progress.stalledAtMs;
     if (late && waits) progress.stalled();
     else if (late) progress.began();
-    this.#alarm.by(progress.stalledAtMs);
+    this.#alarm.set(progress.stalledAtMs);
     return late && waits;
   }
 

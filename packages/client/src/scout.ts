@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import { Alarm } from './alarm.ts';
+import { Alarm } from '@quorate/interface/internal';
 import type { ResolvedClientOptions } from './options.ts';
 
 /** The transport's id of the lone endpoint. The dials of a scout have the following ones. */
@@ -40,7 +40,7 @@ export class Scout {
   #dial(): void {
     if (this.#dials === dialsPerStall) return this.hangUp();
     this.#setPeer(linkedPeer + ++this.#dials);
-    this.#alarm.by(this.#options.host.monotonicMs() + this.#options.dialTimeoutMs);
+    this.#alarm.set(this.#options.host.monotonicMs() + this.#options.dialTimeoutMs);
   }
 
   #setPeer(peer: MemberId | undefined): void {

@@ -30,7 +30,7 @@ export type { ReplicaDescription } from './replicas/replica-description.ts';
 export { anyValue, untilOf } from './api/admin-calls.ts';
 export { checkNames, consistencyOf } from './api/group.ts';
 export type { Until } from './admin/waits.ts';
-export { Alarm } from './controller/alarm.ts';
+export { Alarm } from '@quorate/interface/internal';
 export { isName } from './directory/commands.ts';
 export type { Command as DirectoryCommand } from './directory/commands.ts';
 export { isResizing, neighborsOf } from './directory/neighbors.ts';

@@ -21,3 +21,5 @@ export { directorySyncFlags, lacksDirectorySync } from './storage/directory-sync
 export { type PoolProbe, poolProbeKey } from './pool-probe.ts';
 export { causeLine, fieldsOf, receivedError, type Thrown, withCause } from './causes.ts';
 export { type Random, randomOf } from './random.ts';
+export { Alarm } from './alarm.ts';
+export { isRecord } from './validation/record.ts';

@@ -36,3 +36,4 @@ export { commandTypesOf } from './state/deploys/command-checks.ts';
 export { encodeWorkloadQuery, isQueryRefused } from './queries/workload-queries.ts';
 export { timedOf } from './state/deploys/plain-deploys.ts';
 export { slownessSamples } from './slowness-samples.ts';
+export { gauge, prefixedGauge } from './gauge.ts';

@@ -4,6 +4,7 @@ import type { Replica, ReplicaStatus } from '@quorate/replica';
 import { userTimeOf } from '@quorate/replica/internal';
 import { callSamples } from './call-samples.ts';
 import { engineSamples } from './engine/engine-samples.ts';
+import { gauge } from './gauge.ts';
 import type { MetricLabels, MetricSample } from './metrics.ts';
 import { changeSamples, repairSamples } from './repair/repair-samples.ts';
 import { certificateSamples, diskSamples, memorySamples } from './resource-samples.ts';
@@ -163,10 +164,6 @@ function* counts({ counters }: ReplicaStatus): Iterable<MetricSample> {
 
 function snake(name: string): string {
   return name.replaceAll(/[A-Z]/gu, (letter) => `_${letter.toLowerCase()}`).replaceAll(/[^a-z0-9_]/gu, '_');
-}
-
-function gauge(name: string, help: string, value: number, labels: MetricLabels = {}): MetricSample {
-  return { kind: 'gauge', name, help, value, labels };
 }
 
 function counter(name: string, help: string, value: number, labels: MetricLabels = {}): MetricSample {

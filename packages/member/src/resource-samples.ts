@@ -1,4 +1,5 @@
 import type { Replica, ReplicaStatus } from '@quorate/replica';
+import { gauge } from './gauge.ts';
 import type { MetricSample } from './metrics.ts';
 
 /** Returns the metrics of a member's or a node's memory limit, if it has one. */
@@ -35,8 +36,4 @@ export function certificateSamples({ certificates = [] }: ReplicaStatus): readon
       gauge('quorate_certificate_expiring', 'Whether it expires soon, or has expired.', Number(isExpiring)),
     ].map((sample) => ({ ...sample, labels: { use, kind } })),
   );
-}
-
-function gauge(name: string, help: string, value: number): MetricSample {
-  return { kind: 'gauge', name, help, value };
 }

@@ -1,6 +1,7 @@
 import { memberName } from '@quorate/replica';
 import type { ReplicaStatus, SlowMember } from '@quorate/replica';
-import type { MetricLabels, MetricSample } from './metrics.ts';
+import { prefixedGauge } from './gauge.ts';
+import type { MetricSample } from './metrics.ts';
 
 const causes: readonly SlowMember['cause'][] = ['event-loop', 'disk', 'link'];
 
@@ -10,13 +11,7 @@ export function slownessSamples(status: ReplicaStatus, prefix: string): readonly
   const own = memberName(config, identity?.member ?? 0);
   const ownCause = slowMembers.find(({ name }) => name === own)?.cause;
   const offsetMs = skewedClocks.find(({ name }) => name === own)?.offsetMs ?? 0;
-  const gauge = (name: string, help: string, value: number, labels: MetricLabels = {}): MetricSample => ({
-    kind: 'gauge',
-    name: `${prefix}_${name}`,
-    help,
-    value,
-    labels,
-  });
+  const gauge = prefixedGauge(prefix);
   return [
     ...causes.map((cause) =>
       gauge('slow', 'Whether this process is much slower than the others, by cause.', Number(cause === ownCause), { cause }),

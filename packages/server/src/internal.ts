@@ -22,7 +22,7 @@ export { readRestoreMember } from './offline/command-flags.ts';
 export { resolveLimits } from '@quorate/replica/internal';
 export { partsProblems } from './parts/check-parts.ts';
 export { PartError, checkedPart, createProtocol } from './parts/create-parts.ts';
-export { fieldProblems, isFunction, isObject, isOneOf, shown, type FieldRule } from './parts/field-rules.ts';
+export { fieldProblems, isFunction, isOneOf, shown, type FieldRule } from './parts/field-rules.ts';
 export { importParts } from './parts/parts-file.ts';
 export { servicePartsOf } from './parts/service-parts.ts';
 export { saveTo } from './backup/embedded-backups.ts';
@@ -39,3 +39,4 @@ export { protocolRequestForm, protocolRequestOf } from './api/protocol-request.t
 export { httpProtocolCommand, protocolCommand, type AskForProtocol } from './cli/protocol-command.ts';
 export { bodyProgressBytes, timeOutStalledBodies } from './http/body-timeout.ts';
 export { writableFolderAdvice } from './offline/writable-folder.ts';
+export { gauge, prefixedGauge } from '@quorate/member/internal';

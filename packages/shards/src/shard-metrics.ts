@@ -1,9 +1,12 @@
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricSample } from '@quorate/member/assembly';
+import { prefixedGauge } from '@quorate/member/internal';
 import type { NodeEngine } from './engine/node-engine.ts';
 import type { PartitionState } from './partition/partition-state.ts';
 import { noQuota } from './shard-options.ts';
 import type { Shards } from './start-shards.ts';
+
+const gauge = prefixedGauge('quorate_node');
 
 /** Returns a function that renders the metrics of a node's spaces, summed over its replicas. */
 export function shardMetrics(
@@ -79,10 +82,6 @@ function databaseSamples({ database, scrub, hasDamage }: NodeEngine): MetricSamp
     counter('database_scrub_passes', 'Completed checks of its records.', scrub?.passes ?? 0),
     gauge('database_damaged', 'Whether a read or the scrub has found a corrupt file in it.', Number(hasDamage)),
   ];
-}
-
-function gauge(name: string, help: string, value: number): MetricSample {
-  return { kind: 'gauge', name: `quorate_node_${name}`, help, value };
 }
 
 function counter(name: string, help: string, value: number): MetricSample {

@@ -1,4 +1,5 @@
-import { fieldProblems, isFunction, isObject, isOneOf, partsProblems, shown } from '@quorate/server/internal';
+import { isRecord } from '@quorate/interface/internal';
+import { fieldProblems, isFunction, isOneOf, partsProblems, shown } from '@quorate/server/internal';
 import type { FieldRule as Rule } from '@quorate/server/internal';
 import { workloadNames } from '../measure/workload/workload.ts';
 import { defaultScenario, faultTable, scenarioProblem } from '@quorate/playground/internal';
@@ -11,7 +12,7 @@ const workloadRules: Readonly<Record<string, Rule>> = {
   state: [
     'an object with name, initial and apply, as for openMember',
     (value) =>
-      isObject(value) && typeof value['name'] === 'string' && typeof value['initial'] === 'object' && isFunction(value['apply']),
+      isRecord(value) && typeof value['name'] === 'string' && typeof value['initial'] === 'object' && isFunction(value['apply']),
   ],
   stateMachine: ['a function that creates a state machine for each member', isFunction],
   command: ['a function that returns the next command', isFunction],
@@ -21,7 +22,7 @@ const workloadRules: Readonly<Record<string, Rule>> = {
 
 const byName = (example: string): Rule => [
   `an object with at least one entry, such as ${example}`,
-  (value) => isObject(value) && Object.keys(value).length > 0,
+  (value) => isRecord(value) && Object.keys(value).length > 0,
 ];
 const exampleSteps = "[[0, 'kill', 'leader'], [2000, 'restart']]";
 const configRules = {
@@ -32,8 +33,8 @@ const configRules = {
 
 /** Returns every mistake in the default export of a config. */
 export function configProblems(config: unknown): readonly string[] {
-  if (!isObject(config)) return [`the default export is ${shown(config)}. Write: export default { systems, workloads }.`];
-  const entries = (field: string): [string, unknown][] => (isObject(config[field]) ? Object.entries(config[field]) : []);
+  if (!isRecord(config)) return [`the default export is ${shown(config)}. Write: export default { systems, workloads }.`];
+  const entries = (field: string): [string, unknown][] => (isRecord(config[field]) ? Object.entries(config[field]) : []);
   const path = (field: string, name: string): string => `${field}[${JSON.stringify(name)}]`;
   return [
     ...(Object.keys(config).length === 0 ? ['the default export is empty. Give it systems, workloads or both.'] : []),
@@ -46,14 +47,14 @@ export function configProblems(config: unknown): readonly string[] {
 
 function workloadProblems(path: string, workload: unknown): readonly string[] {
   if (isOneOf(workloadNames, workload)) return [];
-  if (!isObject(workload))
+  if (!isRecord(workload))
     return [`${path} is ${shown(workload)}. It must be one of ${workloadNames.join(', ')}, or an object with state and command.`];
   const problems = fieldProblems(`${path}.`, workload, workloadRules);
   const has = (field: string): boolean => workload[field] !== undefined;
   if (has('state') === has('stateMachine')) problems.push(`${path} needs either state or stateMachine.`);
   if (!has('command')) problems.push(`${path} needs command, a function that returns the next command.`);
   const { state } = workload;
-  const hasQueries = isObject(state) && isObject(state['queries']) && Object.keys(state['queries']).length > 0;
+  const hasQueries = isRecord(state) && isRecord(state['queries']) && Object.keys(state['queries']).length > 0;
   if (has('state') && has('read') && !hasQueries)
     problems.push(`${path} has read, but its state has no queries. Add the query to the state, or leave out read.`);
   if (has('stateMachine') && !has('read') && Number(workload['readShare']) > 0)

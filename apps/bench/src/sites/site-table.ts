@@ -1,3 +1,4 @@
+import { isRecord } from '@quorate/interface/internal';
 import { parse } from 'csv-parse/sync';
 import { siteName, sitePosition } from './sites.ts';
 
@@ -85,10 +86,6 @@ function jsonTable(text: string): SiteTable {
   refuseOversized(keys.length);
   const cellsOf = (from: string): string[] => keys.map((to) => cellOf(rows.get(from)?.get(to)));
   return { columns: keys.map(siteName), rows: keys.map((key) => ({ name: siteName(key), cells: cellsOf(key) })) };
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Throws a `MatrixError` if a file has so many sites that their pairs would take too much time and memory. */

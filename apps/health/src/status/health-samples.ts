@@ -1,8 +1,11 @@
+import { prefixedGauge } from '@quorate/server/internal';
 import type { MetricSample } from '@quorate/server/service';
 import type { Agent } from '../agent/start-agent.ts';
 import { stateLimits } from '../machine/budget.ts';
 import type { HealthState } from '../machine/health-state.ts';
 import { totalsOf } from './summary.ts';
+
+const gauge = prefixedGauge('quorate_health');
 
 const lateHelp = 'Probes of this member that are overdue.';
 
@@ -30,8 +33,4 @@ export function healthSamples(state: HealthState, agent: Agent): MetricSample[] 
     gauge('state_limit_records', 'The most records that the state may have.', stateLimits.records),
     gauge('state_limit_bytes', 'The largest size that the state may have.', stateLimits.bytes),
   ];
-}
-
-function gauge(name: string, help: string, value: number, labels: Readonly<Record<string, string>> = {}): MetricSample {
-  return { kind: 'gauge', name: `quorate_health_${name}`, help, value, labels };
 }

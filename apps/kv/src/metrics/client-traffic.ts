@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { MetricSample } from '@quorate/server/service';
-import { counter } from './samples.ts';
+import { counter } from './counter.ts';
 
 /** Sums the byte counters of all client sockets, open and closed, at scrape time. */
 export class ClientTraffic {

@@ -1,13 +1,14 @@
 import { AlarmType, emptyBytes } from '@quorate/codec-protobuf/etcd';
 import type { ReplicaStatus } from '@quorate/replica';
 import { entriesBetween } from '@quorate/replica/internal';
+import { gauge } from '@quorate/server/internal';
 import { descriptorCounts } from '@quorate/server/service';
 import type { MetricSample } from '@quorate/server/service';
 import type { MemberContext } from '../api/context.ts';
 import type { RenewalBatcher } from '../api/lease/renewal-batcher.ts';
 import type { WatchScheduler } from '../api/watch/watch-scheduler.ts';
 import type { SpaceGuard } from '../space/space-guard.ts';
-import { counter, gauge } from './samples.ts';
+import { counter } from './counter.ts';
 
 /** The state that a scrape reads. */
 interface MetricsContext extends Pick<MemberContext, 'machine' | 'options' | 'store'> {

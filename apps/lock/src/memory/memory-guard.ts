@@ -1,10 +1,13 @@
 import { invariant } from '@quorate/interface';
+import { prefixedGauge } from '@quorate/server/internal';
 import type { ServiceListener, ServiceContext } from '@quorate/server/service';
 import type { LockStateMachine } from '../machine/lock-state-machine.ts';
 import type { MemoryUsage } from '../machine/memory-budget.ts';
 import { LimitAnnouncer } from './limit-announcer.ts';
 import type { MemberLimits } from './member-limits.ts';
 import { keepYoungGenerationSmall } from './young-generation.ts';
+
+const gauge = prefixedGauge('quorate_lock_memory');
 
 /** The state never exceeds its limit, so it counts as full once a session with some metadata would not fit. */
 const smallGrowthBytes = 8192;
@@ -48,8 +51,4 @@ export function guardMemory(
     return Promise.resolve();
   };
   return { close, memoryStatus, expectGrowth: () => announcer.expectGrowth() };
-}
-
-function gauge(name: string, help: string, value: number): { kind: 'gauge'; name: string; help: string; value: number } {
-  return { kind: 'gauge', name: `quorate_lock_memory_${name}`, help, value };
 }

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { isRecord } from '@quorate/interface/internal';
 import { readJsonFile } from '@quorate/server/service';
 import { parseShard } from '../campaign/shard.ts';
 import { noFaults } from '../campaign/totals.ts';
-import { differenceOf, isRecord } from '../shrink/plan-shape.ts';
+import { differenceOf } from '../shrink/plan-shape.ts';
 import type { ShardReport } from './merge-reports.ts';
 
 /** The fields that merging needs, each with a value of its type. */

@@ -1,11 +1,12 @@
 import { writeFileSync } from 'node:fs';
+import { isRecord } from '@quorate/interface/internal';
 import { readJsonFile } from '@quorate/server/service';
 import type { Plan } from '@quorate/simulator';
 import type { Config } from '../config.ts';
 import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';
 import { protocolNames } from '../protocols.ts';
 import { workloadNames } from '../services.ts';
-import { isRecord, shapedPlan } from './plan-shape.ts';
+import { shapedPlan } from './plan-shape.ts';
 
 /** A plan in a file, with the facts about its failure. */
 export interface PlanFile {

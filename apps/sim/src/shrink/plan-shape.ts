@@ -1,3 +1,4 @@
+import { isRecord } from '@quorate/interface/internal';
 import { faultKinds, referencePlan } from '@quorate/simulator';
 import type { NodeAction, Plan } from '@quorate/simulator';
 import { parseKind } from '../lifecycle/lifecycle-plan.ts';
@@ -56,11 +57,6 @@ export function shapedPlan(
     unknownFields({ ...firstRelease, ...unedited }, each, `plan.program.releases[${i}]`),
   );
   return { plan, unknown: [...unknownFields(known, value, 'plan'), ...(ofReleases ?? [])] };
-}
-
-/** True for a JSON object. */
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Returns the value with defaults for its missing fields. */

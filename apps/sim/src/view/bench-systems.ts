@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ConsensusError } from '@quorate/interface';
+import { isRecord } from '@quorate/interface/internal';
 import type { Scenario } from '@quorate/playground';
-import { createProtocol, importParts, isObject, PartError } from '@quorate/server/internal';
+import { createProtocol, importParts, PartError } from '@quorate/server/internal';
 import type { Parts } from '@quorate/server/service';
 import type { SimulatedProtocol } from '@quorate/testing/seeds';
 
@@ -13,7 +14,7 @@ export async function benchSystems(path: string): Promise<Readonly<Record<string
     | { readonly default?: { readonly systems?: unknown } | null }
     | undefined;
   const systems = loaded?.default?.systems;
-  return isObject(systems) ? (systems as Record<string, Parts>) : undefined;
+  return isRecord(systems) ? (systems as Record<string, Parts>) : undefined;
 }
 
 /** Returns the names of the systems with a core, a codec or limits of their own. The others run like one of the built-in lanes. */

@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import { Alarm } from '../controller/alarm.ts';
+import { Alarm } from '@quorate/interface/internal';
 import type { ControlContext } from '../node/control-context.ts';
 
 /** Receives the error of a call, or undefined if it has succeeded. */

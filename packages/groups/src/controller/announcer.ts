@@ -1,7 +1,7 @@
+import { Alarm } from '@quorate/interface/internal';
 import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import { propose } from '../directory/propose.ts';
 import type { ControlContext } from '../node/control-context.ts';
-import { Alarm } from './alarm.ts';
 
 /** Records this node in the directory. */
 export class Announcer {

@@ -1,7 +1,7 @@
+import { Alarm } from '@quorate/interface/internal';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
-import { Alarm } from './alarm.ts';
 
 /** A limit is renewed this often in each election timeout, and ends two timeouts after its last renewal. */
 const renewals = 4;

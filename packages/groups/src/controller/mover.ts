@@ -1,4 +1,5 @@
 import type { Config, ConsensusError } from '@quorate/interface';
+import { Alarm } from '@quorate/interface/internal';
 import type { Replica } from '@quorate/replica';
 import type { Command } from '../directory/commands.ts';
 import { catchUp, propose } from '../directory/propose.ts';
@@ -7,7 +8,6 @@ import { replicaUrl } from '../identifiers.ts';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import { outlineOf } from '../replicas/hosted-replica.ts';
-import { Alarm } from './alarm.ts';
 import { changeVoters, futureVoters, isChanging, sameMembers } from './change-voters.ts';
 
 /** A move that finds no room so often is given up, because the group cannot be healed while it lasts. */

@@ -1,4 +1,5 @@
 import type { Config, MemberId } from '@quorate/interface';
+import { Alarm } from '@quorate/interface/internal';
 import { type InheritedSilences, minSharedSilenceMs, successorOf } from '@quorate/replica/internal';
 import type { Command } from '../directory/commands.ts';
 import { proposeAll } from '../directory/propose.ts';
@@ -7,7 +8,6 @@ import type { GroupId, NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import { planSteps } from '../placement/placer/plan.ts';
 import type { PlacerGroup, PlacerNode, PlacerStep } from '../placement/placer/view.ts';
-import { Alarm } from './alarm.ts';
 import { Backoff } from './backoff.ts';
 import { changeVoters, sameMembers } from './change-voters.ts';
 import { CutLinks } from './cut-links.ts';

@@ -1,10 +1,10 @@
 import { sameEpoch } from '@quorate/interface';
 import type { Epoch, MemberId } from '@quorate/interface';
+import { Alarm } from '@quorate/interface/internal';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import { outlineOf } from '../replicas/hosted-replica.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
-import { Alarm } from './alarm.ts';
 import { LentLeaders, type SlownessReport } from './lent-leaders.ts';
 
 /** What a node knows about its replicas and its connections. Reports are not replicated, and safety never depends on them. */

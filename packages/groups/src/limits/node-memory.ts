@@ -1,9 +1,9 @@
 import type { Host, MemoryUse } from '@quorate/interface';
+import { Alarm } from '@quorate/interface/internal';
 import type { Replica } from '@quorate/replica';
 import { addUse, lowerUse, MemoryBudget, memoryGateOf, noMemory, usedShare } from '@quorate/replica/internal';
 import type { MemoryLevel, MemorySource } from '@quorate/replica/internal';
 import type { NodeRequests } from '../calls/node-requests.ts';
-import { Alarm } from '../controller/alarm.ts';
 import type { DirectoryMachine } from '../directory/directory-machine.ts';
 import type { ReplicaRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';

@@ -1,5 +1,5 @@
 import { createMetrics } from '@quorate/member/assembly';
-import type { MetricLabels, MetricSample } from '@quorate/member/assembly';
+import type { MetricSample } from '@quorate/member/assembly';
 import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
 import {
   callSamples,
@@ -8,6 +8,7 @@ import {
   diskSamples,
   engineSamples,
   memorySamples,
+  prefixedGauge,
   repairSamples,
   slownessSamples,
 } from '@quorate/member/internal';
@@ -18,6 +19,8 @@ import { reportOf } from '../controller/reporter.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import { healthJudge } from '../placement/placer/health.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
+
+const gauge = prefixedGauge('quorate_node');
 
 /** The counters of replicas that are summed, with the name and the help of each metric. */
 const summed = [
@@ -167,10 +170,6 @@ function* directorySamples({ leader, ready, journal, counters, isDiskStalled }: 
   yield counter('damage_repaired', 'Damaged files that were repaired.', counters.damageRepaired ?? 0);
   yield gauge('journal_segments', 'Segment files of the journal.', statistic('segments'));
   yield gauge('journal_last_sync_seconds', 'The duration of the last sync.', statistic('lastSyncMs') / 1000);
-}
-
-function gauge(name: string, help: string, value: number, labels: MetricLabels = {}): MetricSample {
-  return { kind: 'gauge', name: `quorate_node_${name}`, help, value, labels };
 }
 
 function counter(name: string, help: string, value: number): MetricSample {

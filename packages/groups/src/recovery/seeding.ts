@@ -1,10 +1,9 @@
 import { at, failure, invariant } from '@quorate/interface';
 import type { ConsensusError, CoreKind, Failure, Recovery } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { Alarm, textOf } from '@quorate/interface/internal';
 import { seedStorage } from '@quorate/replica';
 import type { InitialState } from '@quorate/replica';
 import { members, refusal } from '../admin/lookups.ts';
-import { Alarm } from '../controller/alarm.ts';
 import { propose } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId } from '../identifiers.ts';

@@ -2,6 +2,7 @@ import type { NodeHost } from '@quorate/host/node';
 import type { Host } from '@quorate/interface';
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricSample } from '@quorate/member/assembly';
+import { gauge } from '@quorate/member/internal';
 import { processMemory } from '../service/process-memory.ts';
 
 /** Returns a collector of process metrics: memory, CPU time and, if the host measures it, event-loop lag. */
@@ -49,8 +50,4 @@ export function withProcessMetrics(
     metrics.collect(() => chosen);
     return render() + metrics.render();
   };
-}
-
-function gauge(name: string, help: string, value: number = Number.NaN): MetricSample {
-  return { kind: 'gauge', name, help, value };
 }

@@ -1,8 +1,8 @@
-import { invalidOptions } from '@quorate/interface/internal';
+import { invalidOptions, isRecord } from '@quorate/interface/internal';
 import { protocolsRule } from '@quorate/member/internal';
 import { resolveLimits } from '@quorate/replica/internal';
 import { protocolNames, storageNames, transportNames } from '../bootstrap/load-parts.ts';
-import { fieldProblems, hasMethods, isFunction, isObject, isOneOf, shown } from './field-rules.ts';
+import { fieldProblems, hasMethods, isFunction, isOneOf, shown } from './field-rules.ts';
 import type { FieldRule } from './field-rules.ts';
 import type { Parts } from './parts.ts';
 
@@ -37,14 +37,14 @@ export const partRules: Readonly<Record<keyof Parts, FieldRule>> = {
   storage: namedOrCreated(storageNames, '({ directory, disk, host }) => fileStorage({ directory, disk, host })'),
   durable: aSwitch,
   pure: aSwitch,
-  limits: ['an object such as { core: { windowMessages: 1 } }', isObject],
+  limits: ['an object such as { core: { windowMessages: 1 } }', isRecord],
   protocols: [protocolsRule.words, (value) => protocolsRule.accepts(value)],
 };
 
 /** Returns every mistake in a description of parts. `path` names it in the sentences, and `prefix` stands before its fields. */
 export function partsProblems(parts: unknown, path: string, prefix: string): readonly string[] {
-  if (!isObject(parts) || hasMethods(parts, partMethods.core))
-    return [`${path} is ${isObject(parts) ? 'a core' : shown(parts)}. It must be an object of parts, such as { core: raft() }.`];
+  if (!isRecord(parts) || hasMethods(parts, partMethods.core))
+    return [`${path} is ${isRecord(parts) ? 'a core' : shown(parts)}. It must be an object of parts, such as { core: raft() }.`];
   const problems = fieldProblems(prefix, parts, partRules);
   if (parts['scheme'] !== undefined && !isFunction(parts['transport']))
     problems.push(`${prefix}scheme applies only to a transport of your own. Remove it.`);
@@ -55,7 +55,7 @@ export function partsProblems(parts: unknown, path: string, prefix: string): rea
 
 function limitProblems(limits: unknown, prefix: string): readonly string[] {
   try {
-    if (isObject(limits)) resolveLimits(limits);
+    if (isRecord(limits)) resolveLimits(limits);
     return [];
   } catch (error) {
     const [, text = String(error)] = (error as Error).message.split(invalidOptions('member'));

@@ -1,4 +1,5 @@
 import { inspect } from 'node:util';
+import { isRecord } from '@quorate/interface/internal';
 import { nearest } from '../cli/nearest.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -7,12 +8,11 @@ type Fields = Readonly<Record<string, unknown>>;
 export type FieldRule = readonly [words: string, accepts: (value: unknown) => boolean];
 
 export const isFunction = (value: unknown): boolean => typeof value === 'function';
-export const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 export const isOneOf = (names: readonly string[], value: unknown): boolean => typeof value === 'string' && names.includes(value);
 
 /** True if the value is an object with all these methods. */
 export function hasMethods(value: unknown, methods: readonly string[]): boolean {
-  return isObject(value) && methods.every((method) => isFunction(value[method]));
+  return isRecord(value) && methods.every((method) => isFunction(value[method]));
 }
 
 /** Returns a sentence for each field that is unknown or breaks its rule. */
@@ -36,6 +36,6 @@ export function shown(value: unknown): string {
   if (typeof value === 'function') return 'a function';
   if (value instanceof Promise) return 'a promise';
   if (Array.isArray(value)) return 'an array';
-  if (!isObject(value)) return inspect(value);
+  if (!isRecord(value)) return inspect(value);
   return Object.keys(value).length === 0 && value.constructor === Object ? 'an empty object' : 'an object';
 }

@@ -1,3 +1,4 @@
+import { isRecord } from '@quorate/interface/internal';
 import { firstDifference } from '../fuzz/failure/value-text.ts';
 
 /**
@@ -14,8 +15,4 @@ function sharedPart(value: unknown, other: unknown): unknown {
   if (!isRecord(value) || !isRecord(other)) return value;
   const keys = Object.keys(value).filter((key) => Object.hasOwn(other, key));
   return Object.fromEntries(keys.map((key) => [key, sharedPart(value[key], other[key])]));
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,5 +1,6 @@
 import { createWriter, etcdSchema, writeInt64Big } from '@quorate/codec-protobuf/etcd';
 import type { FieldSchema, ProtobufWriter } from '@quorate/codec-protobuf/etcd';
+import { isRecord } from '@quorate/interface/internal';
 import { badRequest } from './json-values.ts';
 
 /**
@@ -13,7 +14,7 @@ export function fromJson(message: string, value: unknown): Uint8Array {
 }
 
 function writeMessage(writer: ProtobufWriter, message: string, object: unknown): void {
-  if (!isObject(object)) throw badRequest(`proto: a ${message} must be an object`);
+  if (!isRecord(object)) throw badRequest(`proto: a ${message} must be an object`);
   let oneof: string | undefined;
   for (const field of etcdSchema[message] ?? []) {
     const value = object[field.name] ?? object[field.camelName];
@@ -63,10 +64,6 @@ function isBase64(text: string): boolean {
   const plain = text.replaceAll(/[\r\n]/gu, '');
   const digits = plain.length % 4 === 0 ? plain.slice(0, -2) + plain.slice(-2).replace(/=+$/u, '') : plain;
   return digits.length % 4 !== 1 && !/[^\w+/-]/u.test(digits);
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function invalid({ kind, camelName }: FieldSchema): Error {
