@@ -26,7 +26,7 @@ async function underLoad(connection, prefix, work) {
     const puts = [];
     while (!seen.isOver) {
       const dueMs = fromMs + (puts.length * 1000) / flags.rate;
-      while (dueMs > performance.now()) await sleep(dueMs - performance.now());
+      while (dueMs > performance.now()) await sleep(Math.max(0, dueMs - performance.now()));
       puts.push(put(`${prefix}${puts.length}`, dueMs));
     }
     await Promise.all(puts);

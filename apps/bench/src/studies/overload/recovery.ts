@@ -30,7 +30,7 @@ export async function measureRecovery(
   const rate = async (one: MemberCluster, position: number): Promise<number> => {
     await compactHistory(one.connections);
     return runLoad(one, { ...load, loop: saturatingLoop(load.request), killed: position }, async (generator) => {
-      await new Promise((resolve) => setTimeout(resolve, fromMs - performance.now()));
+      await new Promise((resolve) => setTimeout(resolve, Math.max(0, fromMs - performance.now())));
       return rateOf(await generator.ask('measure', { seconds: measuredSeconds }));
     });
   };
