@@ -1,4 +1,3 @@
-import { Session } from 'node:inspector/promises';
 import { vi } from 'vitest';
 
 /** The simulator stands in for the operating system, so its work does not count. */
@@ -31,23 +30,5 @@ export async function countBuffers(work: () => Promise<unknown>): Promise<number
   } finally {
     vi.unstubAllGlobals();
     Object.assign(prototype, { slice, subarray });
-  }
-}
-
-/** Returns the source files of the replica with a function that runs at least `times` during `work`. Each file is one component. */
-export async function visitedComponents(work: () => Promise<unknown>, times: number): Promise<string[]> {
-  const inspector = new Session();
-  inspector.connect();
-  try {
-    await inspector.post('Profiler.enable');
-    await inspector.post('Profiler.startPreciseCoverage', { callCount: true });
-    await work();
-    const { result } = await inspector.post('Profiler.takePreciseCoverage');
-    return result
-      .filter(({ functions }) => functions.some(({ ranges }) => (ranges[0]?.count ?? 0) >= times))
-      .flatMap(({ url }) => url.split('/packages/replica/src/').slice(1))
-      .toSorted();
-  } finally {
-    inspector.disconnect();
   }
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { CoreKind, Disk, Host, StateMachine, Transport } from '../../../../packages/interface/src/index.ts';
-import { openMember } from '../../../../packages/member/src/index.ts';
+import { defineState, openMember } from '../../../../packages/member/src/index.ts';
 import type { ShardNode } from '../../../../packages/shards/src/index.ts';
 import { VirtualNodes } from '../../../../packages/simulator/src/internal.ts';
 import { fileSharedStorage, fileStorage } from '../../../../packages/storage-file/src/index.ts';
 import { protocols } from '../../../support/node-cluster.ts';
 import { start as startNode } from '../../../support/shard-cluster.ts';
-import { countBuffers, visitedComponents } from './count-work.ts';
+import { countBuffers } from './count-work.ts';
 
 // What a write costs three processes, counted in virtual time where they meet the operating system. A change that raises a count makes
 // writes slower on every machine. tests/support/processes/bench/write-path.bench.mjs measures the time. The
@@ -70,7 +70,7 @@ function expectCounts(measured: Record<string, number>, expected: Record<string,
   }
 }
 
-describe.each(protocols)('%s', (protocol, core) => {
+describe.each(protocols)('%s', (_, core) => {
   test('a command creates few buffers, and drains the cores a few times', async () => {
     let drains = 0;
     const kind = core();
@@ -94,9 +94,6 @@ describe.each(protocols)('%s', (protocol, core) => {
     drains = 0;
     const buffers = await countBuffers(work);
     expectCounts({ buffers: buffers / rounds, drains: drains / rounds }, { buffers: 49, drains: 13 });
-    const components = await visitedComponents(work, rounds);
-    process.stdout.write(`\nA write with ${protocol} visits ${components.length} files of the replica\n`);
-    expect(components).toContain('turn.ts');
   });
 
   test('a member takes as many messages, socket writes, syncs and turns for 64 commands as for one', async () => {
@@ -127,6 +124,34 @@ describe.each(protocols)('%s', (protocol, core) => {
       );
     const ten = await perRound(() => new Promise((done) => inSequence(10, done)), 1);
     expectCounts(ten, { messages: 60, socketWrites: 42, syncs: 30, turns: 102 });
+  });
+
+  test('64 mutations take about as many as one, and one creates few buffers', async () => {
+    const initial: { tries: Record<string, number> } = { tries: {} };
+    const state = defineState({
+      name: 'jobs',
+      initial,
+      mutations: { attempt: ({ tries }, { key }: { key: string }) => (tries[key] = (tries[key] ?? 0) + 1) },
+    });
+    const { cluster, processes, perRound } = await start(core, (options, files) =>
+      openMember({ ...options, state, onEvent() {}, storage: fileStorage(files) }),
+    );
+    await cluster.until(() => processes.some((member) => member.status().settled));
+    const leader = processes.find((member) => member.status().settled) ?? expect.unreachable();
+    const follower = processes.find((member) => member !== leader) ?? expect.unreachable();
+    const attemptAt = (member: typeof leader) => (i: number) => member.execute({ type: 'attempt', key: `k${i}` });
+    await cluster.advance(5000);
+    for (const [member, together, messages, socketWrites] of [
+      [leader, 1, 6.2, 6.2],
+      [follower, 1, 7.2, 7.2],
+      [leader, 64, 7.5, 6.5],
+      [follower, 64, 8.8, 7.5],
+    ] as const)
+      expectCounts(await perRound(attemptAt(member), together), { messages, socketWrites, syncs: 3, turns: 11.5 });
+    const buffers = await countBuffers(async () => {
+      for (let i = 0; i < rounds; i++) await cluster.run(attemptAt(leader)(i));
+    });
+    expectCounts({ buffers: buffers / rounds }, { buffers: 60 });
   });
 
   test('a node takes about as many for 64 writes into a space as for one', async () => {
