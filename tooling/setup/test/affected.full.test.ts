@@ -1,6 +1,27 @@
 import { expect, test } from 'vitest';
 import { stepsFor } from '../testing/affected.mjs';
 
+const selectedBy = (file: string, isThorough: boolean) =>
+  stepsFor([file], { isThorough })
+    .map(({ name, args }) => `${name} ${args.join(' ')} `)
+    .join('');
+
+test.each([
+  [
+    'packages/quorum/src/index.ts',
+    'lint packages/quorum/ =./packages/raft =./apps/kv',
+    /raft\/ |\.\/packages\/(?:quorum|interface)|clients|compat\/|packing/u,
+  ],
+  ['apps/lock/src/main.ts', 'apps/lock/ =./tests/integration', /integration\/ |packages\/raft|clients|packing/u],
+  ['tsconfig.base.json', '=./packages/interface =./tooling/tidy', /\/ |clients|packing/u],
+  ['tooling/pack-check/prepack.mjs', 'tooling/pack-check/ packing', /clients/u],
+  ['packages/quorum/test/tally.test.ts', 'tally.test', /dependents/u],
+])('a change of %s selects %s', (file, wanted, unwanted) => {
+  const selected = selectedBy(file, false);
+  for (const part of wanted.split(' ')) expect(selected).toContain(part);
+  expect(selected).not.toMatch(unwanted);
+});
+
 test.each([
   ['packages/quorum/src/index.ts', 'packages/raft/ apps/kv/ tests/integration/ lint compat packing', /packages\/interface/u],
   ['apps/lock/src/main.ts', 'tests/integration/ tests/interop/ kazoo compat packing', /packages\/raft\/ |jetcd/u],
@@ -14,8 +35,9 @@ test.each([
   ['packages/quorum/test/tally.test.ts', 'lint tally.test turbo-inputs', /\/ |raft|compat|packing/u],
   ['apps/sim/test/fixtures/throwing-worker.mjs', 'program.full', /\/ |seeds|packing/u],
   ['packages/raft/test/golden/diagrams.txt', 'tidy packages/raft/', /apps\/kv|packing/u],
-])('a change of %s selects %s', (file, wanted, unwanted) => {
-  const selected = stepsFor([file]).map(({ name, args }) => `${name} ${args.join(' ')} `);
-  for (const part of wanted.split(' ')) expect(selected.join('')).toContain(part);
-  expect(selected.join('')).not.toMatch(unwanted);
+])('with --thorough, a change of %s selects %s', (file, wanted, unwanted) => {
+  const selected = selectedBy(file, true);
+  for (const part of wanted.split(' ')) expect(selected).toContain(part);
+  expect(selected).not.toMatch(unwanted);
+  expect(selected).not.toContain('dependents');
 });

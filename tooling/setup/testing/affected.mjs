@@ -37,13 +37,18 @@ export function changedFiles(base) {
   }
 }
 
-/** The steps of CI, reduced to what the changed files affect. */
-export function stepsFor(changed) {
+/**
+ * The steps of CI, reduced to what the changed files affect. A changed source selects all tests of its own package. Its dependents get only
+ * their quick tests, unless `isThorough` asks for their other tests too, and for stock clients, upgrades and packing.
+ */
+export function stepsFor(changed, { isThorough = false } = {}) {
   const others = changed.filter((file) => !isDocument(file) && !isTestCode(file));
-  const rebuilt = foldersBuiltFrom(others.filter((file) => !file.includes('/test/')));
+  const affected = foldersBuiltFrom(others.filter((file) => !file.includes('/test/')));
+  const rebuilt = isThorough ? affected : [];
   // Tests find data such as golden traces by listing a folder, so all tests of its package run.
   const edited = others.flatMap((file) => packageOf(file) ?? []);
   const whole = [...new Set([...rebuilt, ...edited])];
+  const quick = affected.filter((folder) => !whole.includes(folder)).map((folder) => `--filter=./${folder}`);
   const all = git('ls-files', '--cached', '--others', '--exclude-standard').filter((file) => existsSync(join(root, file)));
   const read = [...withReaders(changed, all), ...(changed.some(isTestCode) ? testsOfTests : [])];
   const single = read.filter((file) => /\/test\/.*\.test\.ts$/u.test(file) && !whole.includes(packageOf(file)));
@@ -55,7 +60,7 @@ export function stepsFor(changed) {
   const served = clients.filter((client) => client.quick.length > 0 && isServed(client)).map(({ name }) => name);
   const isProduct = rebuilt.some(isPublic);
   const isReleased =
-    isProduct || rebuilt.includes('tooling/pack-check') || changed.some((file) => /^\.changeset\/(?!README)/u.test(file));
+    isProduct || whole.includes('tooling/pack-check') || changed.some((file) => /^\.changeset\/(?!README)/u.test(file));
   const compat =
     isProduct || whole.includes('tests/compat') ? ['tests/compat/'] : read.filter((file) => file.endsWith('.compat.ts'));
   const pages = changed.filter((file) => packedPages.has(file) || (isDocument(file) && isPublic(packageOf(file))));
@@ -63,6 +68,7 @@ export function stepsFor(changed) {
   return [
     step('checks', 'setup/check.mjs', 'format', ...ofCode, 'tidy'),
     tests.length > 0 && step('tests', 'setup/test.mjs', '--mode=all', '--passWithNoTests', ...tests),
+    quick.length > 0 && step('quick tests of dependents', 'setup/test.mjs', '--passWithNoTests', ...quick),
     served.length > 0 && step('clients', 'interop/test-interop.mjs', '--quick', `--clients=${served.join()}`),
     compat.length > 0 && step('compat', 'setup/test.mjs', '--thorough', '--config=tests/compat/compat.config.ts', ...compat),
     (isReleased || pages.length > 0) && step('packing', 'pack-check/pack-check.mjs', ...(isReleased ? [] : pages)),
