@@ -19,7 +19,7 @@ export async function setup(project: TestProject): Promise<void> {
 }
 
 /** The quick tests of the library and the tooling use only sources, so that a type error does not keep them from running. */
-export function foldersToBuild(mode: string, files: readonly string[]): string[] {
+function foldersToBuild(mode: string, files: readonly string[]): string[] {
   if (mode !== 'test') return workspaceFolders();
   const folders = workspaceFolders();
   const tested = files.flatMap((file) => packageOf(file, folders) ?? []);

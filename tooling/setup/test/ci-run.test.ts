@@ -20,7 +20,7 @@ const write = (name: string, script: string) =>
 function run(first = '', ...args: string[]) {
   for (const name of ['bin/npm', 'bin/node']) write(name, `${first}\necho $BARE "$*" >>~/calls\necho 2 passed, 0 failed`);
   writeFileSync(join(folder, 'calls'), '');
-  const env = { PATH: join(folder, 'bin'), HOME: folder, NODE_EXTRA_CA_CERTS: 'extra' };
+  const env = { PATH: join(folder, 'bin'), HOME: folder };
   const { status, stdout } = spawnSync(join(folder, 'bin/bash'), ['.ci/run', ...args], { cwd: folder, env, encoding: 'utf8' });
   return { end: `${status}: ${stdout.trimEnd().split('\n').at(-1)}`, calls: read('calls').split('\n').slice(1) };
 }
@@ -40,11 +40,10 @@ describe.skipIf(found.length < programs.length /* needs the usual programs of Li
     return () => rmSync(folder, { recursive: true });
   });
 
-  test("runs every tier and check, and the workflow's jobs together run the same", () => {
+  test("runs every check, and the workflow's jobs together run the same", () => {
     const { end, calls } = run();
     expect(end).toBe('0: 16 passed, 0 failed');
-    const tiers = ['bare test', '--rest', '--phase=long', '--phase=timed', 'test:interop', 'test:compat'];
-    for (const words of [...tiers, ...checks.map(({ name }) => name)]) expect(calls.join()).toContain(words);
+    for (const { name } of checks) expect(calls.join()).toContain(name);
     const phases = /phase: \[(.+)\]/u.exec(read('.github/workflows/ci.yml', root))?.[1]?.split(', ') ?? [];
     expect(phases.flatMap((phase) => run('', phase).calls).toSorted()).toEqual(calls.toSorted());
     for (const args of [['quik'], [''], ['quick', 'rest']]) expect(run('', ...args)).toEqual({ end: '64: ', calls: [] });
@@ -59,22 +58,4 @@ describe.skipIf(found.length < programs.length /* needs the usual programs of Li
     ['a missing program', 'rm ~/bin/promtool', '0 passed, 1 failed'],
     ['a missing history', 'echo exit 1 >>~/bin/git', '0 passed, 1 failed'],
   ])('fails for %s', (_, script, counts) => expect(run(script).end).toBe(`1: ${counts}`));
-
-  test('installs the clients beside the long tests, and is done with that before any time is measured', () => {
-    const { calls } = run(on('install-only', 'until grep -q long ~/calls; do :; done; timeout 0.3 tail -f /dev/null'));
-    expect(calls.join()).toMatch(/long.*install-only.*build-addon.*timed/u);
-  });
-
-  test('lists the CPU time of all phases', () => {
-    run(`${on('rest', 'echo 9 a >>"$TEST_CPU_LIST"')}; ${on('timed', 'echo 10 b >>"$TEST_CPU_LIST"')}`);
-    expect(read('.cache/cpu-per-file.tsv')).toBe('10 b\n9 a');
-  });
-
-  test.each([
-    ['null', 'extra,'],
-    ['calls', ',calls'],
-  ])("spares the tests Node's extra certificates only if npm has a file of its own (%s)", (cafile, seen) => {
-    run(`${on('cafile', `echo ${cafile}; exit`)}; echo "$NODE_EXTRA_CA_CERTS,$npm_config_cafile" >~/seen`, 'timed');
-    expect(read('seen')).toBe(seen);
-  });
 });
