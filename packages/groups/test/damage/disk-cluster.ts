@@ -1,11 +1,11 @@
 import { crc32 } from 'node:zlib';
-import { isFailure } from '@quorate/interface';
 import type { CoreKind, Disk, Failure } from '@quorate/interface';
 import { openMember } from '@quorate/member';
 import { createMachines } from '@quorate/simulator';
 import type { SimBoot, SimMachines } from '@quorate/simulator';
 import { TimeDriver } from '@quorate/simulator/internal';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
+import { flipBit, listFolder, readFile } from '../../../../tests/support/sim-files.ts';
 import { openNode } from '../../src/index.ts';
 import type { NodeEvent } from '../../src/index.ts';
 
@@ -152,30 +152,19 @@ export class DiskCluster extends TimeDriver {
   /** Returns the files of a data directory, without those that a repair has set aside. */
   async files(id: number, folder = 'data'): Promise<{ path: string; bytes: Buffer }[]> {
     const { disk } = this.#boots.get(id) as SimBoot;
-    const names = await new Promise<readonly string[] | Failure>((resolve) => disk.list(folder, resolve));
     const found = [];
-    for (const name of isFailure(names) ? [] : names.toSorted()) {
+    for (const name of (await listFolder(disk, folder)) ?? []) {
       const path = `${folder}/${name}`;
       if (/^(?:journal|snapshots|replicas|\d+)$/u.test(name)) found.push(...(await this.files(id, path)));
-      const file = await new Promise<number | Failure>((resolve) => disk.open(path, 'read', resolve));
-      if (isFailure(file)) continue;
-      const bytes = await new Promise<Uint8Array | Failure>((resolve) => disk.read(file, 0, 1 << 20, resolve));
-      disk.close(file);
-      if (!isFailure(bytes)) found.push({ path, bytes: Buffer.from(bytes) });
+      const bytes = await readFile(disk, path);
+      if (bytes !== undefined) found.push({ path, bytes });
     }
     return found;
   }
 
   /** Flips a bit durably. Returns false if the file is gone. */
-  async flip(id: number, path: string, offset: number, bit = 0): Promise<boolean> {
-    const { disk } = this.#boots.get(id) as SimBoot;
-    const file = await new Promise<number | Failure>((resolve) => disk.open(path, 'write', resolve));
-    if (isFailure(file)) return false;
-    const [byte = 0] = (await new Promise((resolve) => disk.read(file, offset, 1, resolve))) as Uint8Array;
-    await new Promise((resolve) => disk.write(file, offset, [Uint8Array.of(byte ^ (1 << bit))], resolve));
-    await new Promise((resolve) => disk.sync(file, resolve));
-    disk.close(file);
-    return true;
+  flip(id: number, path: string, offset: number, bit = 0): Promise<boolean> {
+    return flipBit((this.#boots.get(id) as SimBoot).disk, path, offset, bit);
   }
 
   /** Flips a bit in the first occurrence of a text in the files with this ending. */
