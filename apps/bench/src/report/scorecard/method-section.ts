@@ -24,6 +24,9 @@ const official =
 const checkPerf =
   'Stock etcdctl on a fresh cluster: 1 000 clients put new keys. A run lasts 60 s, so there are few rounds. The tool sends at most 15 000 puts a second, and is a heavy client on the same cores: both cap the ratio. CPU time is read before it deletes its keys.';
 
+/** The parts with stock clients have no slices and no warm-up, so the other sentences on the method would be wrong for them. */
+const ofStockClients = 'The products take turns, each on a fresh cluster with default flags and a quota of 8 GiB.';
+
 /** Builds the section that explains how `versus --all` measures. */
 export function methodSection({ parts, rounds, starts = 1, sliceMs, stages }: Scorecard): Section {
   const sentences = [
@@ -52,7 +55,7 @@ export function methodSection({ parts, rounds, starts = 1, sliceMs, stages }: Sc
     heading: 'Method',
     brief: false,
     blocks: [
-      { kind: 'lesson', sentences },
+      { kind: 'lesson', sentences: stagesOf(parts).length > 0 ? sentences : [ofStockClients] },
       { kind: 'table', caption: 'Loads', columns: columns('stage', '>slice', 'load'), rows },
       { kind: 'table', caption: 'Stages, with the foreign CPU use in their worst start', columns: names, rows: shares },
     ],
