@@ -73,6 +73,10 @@ describe('a config', () => {
     [{ workloads: { a: { state: stack, command: sqlite, readShare: 50 } } }, 'readShare is 50. It must be a number from 0 to 1'],
     [{ workloads: { a: { stateMachine: sqlite, command: sqlite, readShare: 1 } } }, 'so it needs read'],
     [{ workloads: { a: { state: stack, command: sqlite, read: sqlite } } }, 'has read, but its state has no queries'],
+    [{ workloads: { a: { state: { ...stack, queries: {} }, command: sqlite, read: sqlite } } }, 'its state has no queries'],
+    [{ workloads: { a: { state: { ...stack, name: 1 }, command: sqlite } } }, 'an object with name, initial and apply'],
+    [{ workloads: { a: { state: { ...stack, initial: 1 }, command: sqlite } } }, 'an object with name, initial and apply'],
+    [{ workloads: { a: { state: { ...stack, apply: 1 }, command: sqlite } } }, 'an object with name, initial and apply'],
   ])('has one clear problem in case %#', (config, problem) => {
     expect(configProblems(config)).toEqual([expect.stringContaining(problem)]);
   });
