@@ -146,23 +146,39 @@ describe('the data directory', () => {
   });
 });
 
-/** Returns a function that frees the lock and closes the files of a disk without the knowledge of its storage, as a kill does. */
-function killable(disk: Disk): () => void {
+/**
+ * Returns a function that frees the lock and closes the files of a disk without the knowledge of its storage, as a kill does. A dead
+ * process changes no file of its successor, so the function starts no further change of a name, and waits for those that are under way.
+ */
+function killable(disk: Disk): () => Promise<void> {
   const files: number[] = [];
+  const changes: Promise<void>[] = [];
   let isKilled = false;
-  const openFile = disk.open.bind(disk);
-  disk.open = (name, mode, done) =>
-    openFile(name, mode, (file) => {
-      if (isFailure(file)) return done(file);
-      if (isKilled) return disk.close(file);
-      files.push(file);
-      done(file);
+  function change<Result>(start: (finish: (result: Result) => void) => void, done: (result: Result) => void): void {
+    if (isKilled) return;
+    let end: () => void;
+    changes.push(new Promise((resolve) => (end = resolve)));
+    start((result) => {
+      end();
+      if (!isKilled) done(result);
     });
-  return () => {
+  }
+  const real = { open: disk.open.bind(disk), rename: disk.rename.bind(disk), remove: disk.remove.bind(disk) };
+  disk.rename = (from, to, done) => change((finish) => real.rename(from, to, finish), done);
+  disk.remove = (name, done) => change((finish) => real.remove(name, finish), done);
+  disk.open = (name, mode, done) =>
+    change((finish) => {
+      real.open(name, mode, (file) => {
+        if (!isFailure(file)) files.push(file);
+        finish(file);
+      });
+    }, done);
+  return async () => {
     isKilled = true;
-    for (const file of files) disk.close(file);
     // The storage may be preparing its next segment.
-    for (const call of ['write', 'sync', 'rename'] as const) vi.spyOn(disk, call).mockReturnValue();
+    for (const call of ['write', 'sync'] as const) vi.spyOn(disk, call).mockReturnValue();
+    await Promise.all(changes);
+    for (const file of files) disk.close(file);
     fs.rmSync(path.join(directory, 'lock'));
   };
 }
@@ -193,7 +209,7 @@ describe('a journal on the real disk', () => {
       }
       expect(disk.syncMode).toBe(mode);
       if (start % 2 === 0) await close(subject);
-      else kill();
+      else await kill();
     }
     expect(texts).toMatchObject({ tornBatches: 0 });
   });
