@@ -14,8 +14,6 @@ allowBuilds:
   zeromq: false
   protobufjs: false
 minimumReleaseAge: 4320
-# pnpm skips optional packages whose `engines` exclude this version. So RocksDB's binding is installed under Node 20 too, for tests on a newer one.
-nodeVersion: 24.16.0
 
 # TypeDoc needs the compiler API of TypeScript 6, so it gets its own copy. The build uses the catalog's version.
 overrides:
@@ -23,23 +21,23 @@ overrides:
 
 catalog:
   '@arethetypeswrong/core': 0.18.5
-  '@changesets/cli': 2.31.1
+  '@changesets/cli': 3.2.0
   '@grafana/schema': 13.2.3
-  '@harperfast/rocksdb-js': 2.15.0
+  '@harperfast/rocksdb-js': 2.18.0
   '@noble/hashes': 2.5.1
   '@node-rs/crc32': 1.10.8
-  '@seriousme/openapi-schema-validator': 2.11.0
-  '@stryker-mutator/instrumenter': 9.0.1
+  '@seriousme/openapi-schema-validator': 2.12.0
+  '@stryker-mutator/instrumenter': 10.3.0
   '@types/aws4': 1.11.6
   '@types/better-sqlite3': 9.6.0
   '@types/big.js': 7.0.0
   '@types/dns-packet': 5.6.5
-  '@types/node': 20.19.43
+  '@types/node': 26.6.13
   '@types/ws': 8.18.2
-  '@vitest/coverage-v8': 4.1.12
-  ajv: 8.20.0
+  '@vitest/coverage-v8': 5.1.2
+  ajv: 8.21.0
   aws4: 1.13.2
-  better-sqlite3: 12.11.1
+  better-sqlite3: 13.2.0
   big.js: 7.0.1
   csv-parse: 7.0.3
   csv-stringify: 6.9.0
@@ -48,29 +46,29 @@ catalog:
   dockerfile-utils: 0.16.3
   dot-properties: 1.1.2
   etcd3: 1.1.2
-  fast-check: 4.10.2
+  fast-check: 5.0.1
   hdr-histogram-js: 3.0.1
-  jose: 6.3.1
-  knip: 6.44.2
-  kubernetes-models: 4.5.1
+  jose: 6.3.3
+  knip: 6.61.0
+  kubernetes-models: 5.1.0
   lit-html: 3.3.3
-  lossless-json: 4.3.3
-  oxfmt: 0.79.0
-  oxlint: 1.94.0
-  oxlint-tsgolint: 7.0.2007
-  oxc-parser: 0.159.0
-  playwright-core: 1.65.1
+  lossless-json: 4.3.4
+  oxfmt: 0.86.0
+  oxlint: 1.101.0
+  oxlint-tsgolint: 7.1.2001
+  oxc-parser: 0.166.0
+  playwright-core: 1.66.1
   protobufjs: 8.8.1
   publint: 0.3.25
-  rolldown: 1.2.19
+  rolldown: 1.6.0
   sherif: 1.13.0
   sorted-btree: 2.1.0
-  turbo: 2.11.11
+  turbo: 2.11.19
   typedoc: 0.28.20
-  typescript: 7.0.2
-  verdaccio: 6.8.0
-  vite: 8.3.8
-  vitest: 4.1.12
+  typescript: 7.1.2
+  verdaccio: 6.10.4
+  vite: 8.4.6
+  vitest: 5.1.2
   ws: 8.23.4
   yaml: 2.9.1
   zeromq: 6.8.0

@@ -4,7 +4,6 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { clustersAtATime, packageOf, root, workspaceFolders } from './tooling/setup/repository.mjs';
-import { rocksdbPool } from './tooling/vitest/rocksdb-pool.ts';
 import { testSettings } from './tooling/vitest/test-settings.ts';
 import { removeUserSettings } from './tooling/vitest/user-settings.ts';
 
@@ -35,7 +34,6 @@ export default defineConfig(({ mode }) => {
   // A runner that starts Vitest many times provides the build and the environment itself.
   const isPrepared = process.env['TEST_IS_PREPARED'] !== undefined;
   if (!isPrepared) removeUserSettings(process.env);
-  // `npm test` needs no second Node, so the engine's quick tests must not open a database.
   const engine = mode === 'test' ? [] : ['packages/engine-rocksdb'];
   const library = chosen.filter((folder) => ![...services, ...integration, ...engine].includes(folder));
   const project = (name: string, folders: readonly string[], test: ViteUserConfig['test']) => {
@@ -48,7 +46,6 @@ export default defineConfig(({ mode }) => {
   const tableTests = (onRocksdb[mode] ?? []).filter((files) => chosen.some((folder) => files.startsWith(`${folder}/`)));
   const tableOnRocksdb = project('table-on-rocksdb', [], {
     ...timed,
-    pool: rocksdbPool,
     env: { TEST_ENGINE: 'rocksdb' },
     include: tableTests,
     exclude: ['**/half-failed-clusters.*'],
@@ -59,7 +56,7 @@ export default defineConfig(({ mode }) => {
   const others = [
     project('integration', integration, timed),
     project('services', services, timed),
-    project('engine', engine, { ...timed, pool: rocksdbPool }),
+    project('engine', engine, timed),
     tableOnRocksdb,
   ].filter((one) => one['test'].include.length > 0);
   const setups = [...(isPrepared ? [] : ['build-first.ts']), ...(mode === 'test' ? ['memory-folder.ts'] : [])];

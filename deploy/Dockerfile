@@ -1,5 +1,5 @@
 # From the root of the repository: docker build -f deploy/Dockerfile -t quorate:local .
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /source
 COPY . .
 RUN mkdir /packed \
@@ -9,7 +9,7 @@ RUN mkdir /packed \
 RUN cd /opt/quorate/lib/node_modules/quorate \
   && node --input-type=module --eval "(await import('quorate/engine-rocksdb')).rocksdb()"
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 COPY --from=build /opt/quorate /opt/quorate
 COPY --chmod=755 deploy/entrypoint.sh /opt/quorate/entrypoint.sh
 RUN install -d -o 1000 -g 1000 /var/lib/quorate

@@ -17,19 +17,11 @@ jobs:
       fail-fast: false
       matrix:
         phase: [checks, quick, rest, long, timed, clients, compat, packing]
-        # The oldest supported version runs everything, and the maintained ones run the quick tests.
-        node: ['20.19']
-        include:
-          - { phase: quick, node: '22' }
-          - { phase: quick, node: '24' }
-          - { phase: quick, node: '26' }
     steps:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the upgrade tests build the releases from history
       - uses: ./.github/actions/toolchain
-        with:
-          node: ${{ matrix.node }}
       - run: .ci/run ${{ matrix.phase }}
   contributor:
     runs-on: ${{ matrix.os }}
@@ -42,7 +34,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: '24'
+          node-version: '26'
           package-manager-cache: false
       - run: npm test
       - run: npm run check

@@ -25,7 +25,7 @@ jobs:
           fetch-depth: 0 # a changelog names the commit that brought each changeset
       - uses: actions/setup-node@v6
         with:
-          node-version: '24'
+          node-version: '26'
           package-manager-cache: false
       - uses: changesets/action@v1 # the same major generation as @changesets/cli 2
         id: changesets
@@ -59,7 +59,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: '24'
+          node-version: '26'
           package-manager-cache: false
       - run: npm run release:dry
       - uses: actions/upload-artifact@v6
@@ -82,7 +82,7 @@ jobs:
           fetch-depth: 0 # the tags of earlier releases
       - uses: actions/setup-node@v6
         with:
-          node-version: '24' # trusted publishing needs its npm, 11.5.1 or newer
+          node-version: '26' # trusted publishing needs its npm, 11.5.1 or newer
           package-manager-cache: false
       - uses: actions/download-artifact@v7
         with:

@@ -23,7 +23,7 @@ const onRocksdb = ({ name, service, needs }) => ({
   service,
   engine: 'rocksdb',
   files: [name],
-  needs: [...needs, 'nodeForRocksdb'],
+  needs,
   quick: name === 'aws-sdk' ? ['multi-paxos'] : [],
 });
 

@@ -49,7 +49,8 @@ export function testEnvironment({ client, protocols, http2Server, quick }, paths
     Object.entries(process.env).filter(([key]) => !/^(QUORATE_|ETCD|CONSUL_|PATRONI|PG|AWS_|BOTO_|PYNAMODB_)/.test(key)),
   );
   if (http2Server !== undefined && serviceOf(client) === 'kv') env.QUORATE_HTTP2_SERVER = http2Server;
-  if (client.tests === undefined) return { ...env, INTEROP_PLAN: JSON.stringify({ protocols, quick, paths, databaseUser }) };
+  if (client.tests === undefined)
+    return { ...env, INTEROP_PLAN: JSON.stringify({ protocols, quick, paths, databaseUser, engine: client.engine }) };
   if (!quick) env.QUORATE_TEST_PROTOCOLS = 'all';
   return { ...env, QUORATE_TEST_ETCD: paths.etcd, QUORATE_TEST_ETCDCTL: paths.etcdctl, QUORATE_TEST_ZOOKEEPER: paths.zookeeper };
 }

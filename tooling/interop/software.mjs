@@ -58,8 +58,7 @@ export const software = {
   node20: () => own('QUORATE_TEST_NODE20') ?? node('20.20.2'),
   node22: () => own('QUORATE_TEST_NODE22') ?? node('22.22.3'),
   node24: () => own('QUORATE_TEST_NODE24') ?? node('24.16.0'),
-  // The binding of RocksDB declares ^22.18.0 || >=24.
-  nodeForRocksdb: () => (Number.parseInt(process.versions.node, 10) >= 24 ? process.execPath : software.node24()),
+  node26: () => process.execPath,
   nodeForWindows: () => condaProgram('node-for-windows', 'QUORATE_TEST_NODE_EXE', '--platform=win-64 nodejs=22.22.2', 'node.exe'),
   addonsForWindows,
   bun: () => own('QUORATE_TEST_BUN') ?? npmProgram('bun', '1.5.0'),
@@ -80,7 +79,7 @@ async function goProgram(name, target, source = 'go') {
     source,
     env: { CGO_ENABLED: '0' },
     steps: (to) => [['go', 'build', '-buildvcs=false', '-gcflags=all=-dwarf=false', '-ldflags=-s', '-o', join(to, name), target]],
-    advice: 'install Go 1.26.7 or newer.',
+    advice: 'install Go 1.27 or newer.',
   });
   return join(directory, name);
 }
@@ -88,7 +87,7 @@ async function goProgram(name, target, source = 'go') {
 /** The first Python on the PATH that a user may run. */
 function interpreter(user) {
   const found = spawnSync('python3', ['-c', 'import sys; print(sys.executable)'], { ...user, cwd: tmpdir(), encoding: 'utf8' });
-  if (found.status !== 0) throw new Problem('python3 could not be started.', 'install Python 3.11 or newer for all users.');
+  if (found.status !== 0) throw new Problem('python3 could not be started.', 'install Python 3.15 or newer for all users.');
   return found.stdout.trim();
 }
 
@@ -99,7 +98,7 @@ function pythonPackages(name, python) {
     steps: (to) => [
       ['python3', '-m', 'pip', '--python', python, 'install', '--no-deps', '--target', to, '-r', 'requirements.txt'],
     ],
-    advice: 'install Python 3.11 or newer with pip.',
+    advice: 'install Python 3.15 or newer with pip.',
   });
 }
 
@@ -115,7 +114,7 @@ function javaClasses(name) {
       ['mvn', '--batch-mode', '--quiet', copy, `-DoutputDirectory=${to}`],
       ...(files.length === 0 ? [] : [['javac', '-proc:none', '-cp', join(to, '*'), '-d', to, ...files]]),
     ],
-    advice: 'install Maven and a JDK 17 or newer.',
+    advice: 'install Maven and a JDK 25 or newer.',
   });
 }
 
@@ -129,7 +128,7 @@ async function lockChecks(name, folder, files) {
     steps: (to) => [
       ['javac', '-J-XX:TieredStopAtLevel=1', '-proc:none', '-cp', jars.join(delimiter), '-d', to, 'Checks.java', ...files],
     ],
-    advice: 'install a JDK 17 or newer.',
+    advice: 'install a JDK 25 or newer.',
   });
   return [classes, ...jars].join(delimiter);
 }
@@ -187,10 +186,9 @@ async function condaProgram(name, variable, wanted, program = `bin/${name}`) {
   return own(variable) ?? join(await install(name, { steps, advice }), 'env', program);
 }
 
-/** The running Node if it has the same major version, and otherwise conda-forge's build. */
+/** conda-forge's build of an older Node, on which released programs still run. */
 function node(version) {
   const [major] = version.split('.');
-  if (process.versions.node.startsWith(`${major}.`)) return Promise.resolve(process.execPath);
   return condaProgram(`node${major}`, `QUORATE_TEST_NODE${major}`, `nodejs=${version}`, 'bin/node');
 }
 

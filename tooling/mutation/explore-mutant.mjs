@@ -1,9 +1,10 @@
 // Explores the core of one package with the mutant in QUORATE_MUTANT, replays the failure, and prints both with the CPU time of the search.
 // Arguments: the package and the kinds of faults.
 import process from 'node:process';
-import { registerHooks } from '../vitest/register-hooks.mjs';
+import { registerHooks } from 'node:module';
+import * as sourceHooks from '../vitest/source-hooks.mjs';
 
-await registerHooks(new URL('../vitest/source-hooks.mjs', import.meta.url).href);
+registerHooks(sourceHooks);
 const load = (path) => import(new URL(`../../packages/${path}/index.ts`, import.meta.url).href);
 const [area, ...faults] = process.argv.slice(2);
 const { exploreCore, replayFaults } = await load('conformance/src/core');

@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { Problem } from './problem.mjs';
 
-/** True if a version such as `20.20.2` is at least the minimum of a range such as `>=20.19`. */
+/** True if a version such as `26.15.1` is at least the minimum of a range such as `>=26`. */
 export function reaches(version, range) {
   const floor = numbers(range);
   const have = numbers(version);
@@ -17,7 +17,7 @@ export function checkNode(range, version = process.versions.node) {
   if (reaches(version, range)) return;
   throw new Problem(
     `This is Node ${version}; Quorate needs ${range}.`,
-    'install Node 20.19 or newer (https://nodejs.org) and run the command again.',
+    'install Node 26 or newer (https://nodejs.org) and run the command again.',
   );
 }
 

@@ -1,4 +1,3 @@
-import process from 'node:process';
 import { setFlagsFromString } from 'node:v8';
 
 /**
@@ -7,6 +6,4 @@ import { setFlagsFromString } from 'node:v8';
  */
 export function delayOptimizer(): void {
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
-  // Later versions of V8 count calls instead, and refuse this flag.
-  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=500000');
 }

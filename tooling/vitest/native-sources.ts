@@ -1,6 +1,6 @@
+import { createRequire, registerHooks, type RegisterHooksOptions } from 'node:module';
 import process from 'node:process';
 import { delayOptimizer } from './delay-optimizer.ts';
-import { registerHooks } from './register-hooks.mjs';
 
 // vitest turns each use of an import into a lookup and a call, which V8 cannot inline. So Node loads the sources, and vitest only
 // the tests. This file runs before every test file, but the hooks are registered once per worker.
@@ -9,5 +9,6 @@ if (worker.hasSourceHooks !== true) {
   worker.hasSourceHooks = true;
   delayOptimizer();
   process.setSourceMapsEnabled(true);
-  await registerHooks(new URL('source-hooks.mjs', import.meta.url).href);
+  // Hooks outlive the test file, so Node must load them, and not vitest.
+  registerHooks(createRequire(import.meta.url)('./source-hooks.mjs') as RegisterHooksOptions);
 }

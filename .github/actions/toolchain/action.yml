@@ -2,27 +2,23 @@
 # build the releases from history.
 name: Toolchain
 description: Node, Go, a JDK, Python, micromamba and user namespaces for the tests
-inputs:
-  node:
-    description: The version of Node
-    default: '22'
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@v6
       with:
-        node-version: ${{ inputs.node }}
+        node-version: '26'
         package-manager-cache: false # pnpm is fetched later
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: '17'
+        java-version: '25'
     - uses: actions/setup-python@v6
       with:
-        python-version: '3.11'
+        python-version: '3.15'
     - uses: actions/setup-go@v6
       with:
-        go-version-file: tests/interop/clients/consul-go/go.mod # it needs the newest Go
+        go-version-file: tests/interop/clients/consul-go/go.mod
         cache-dependency-path: tests/interop/clients/go/go.sum
     # The tests of other runtimes take their versions of Node from conda-forge.
     - uses: mamba-org/setup-micromamba@v3

@@ -61,7 +61,7 @@ test.each([
   expect(parseLink(text)).toEqual({ problem: expect.stringContaining(problem) });
 });
 
-test('any text gives a short message or a valid run', () => {
+test('any text gives a short message or a valid run', async () => {
   const words = fc.constantFrom(
     '&',
     '=',
@@ -78,7 +78,7 @@ test('any text gives a short message or a valid run', () => {
     '5',
     '__proto__',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(words, fc.string({ unit: 'binary', maxLength: 300 }))), (parts) => {
       const parsed = parseLink(parts.join(''));
       if ('problem' in parsed) expect(parsed.problem.length).toBeLessThan(300);

@@ -31,8 +31,8 @@ const scenarios = fc
     faults: faults.toSorted((a, b) => a.atMs - b.atMs),
   }));
 
-test.each(protocols)('no settings or faults that the page allows make %s violate an invariant', (protocol) => {
-  fc.assert(
+test.each(protocols)('no settings or faults that the page allows make %s violate an invariant', async (protocol) => {
+  await fc.assert(
     fc.property(scenarios, (scenario) => {
       expect(scenarioProblem(scenario)).toBeUndefined();
       const { violation, toMs } = runScenario(scenario, protocol);

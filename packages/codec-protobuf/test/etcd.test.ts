@@ -38,8 +38,8 @@ function byReflection(name: string, bytes: Uint8Array): Record<string, unknown> 
 }
 
 describe('64-bit fields', () => {
-  test('keep every id that a client may choose, as a bigint', () => {
-    assert(
+  test('keep every id that a client may choose, as a bigint', async () => {
+    await assert(
       property(bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), bigInt({ min: 0n, max: 2n ** 64n - 1n }), (lease, member) => {
         const put = PutRequest.create({ lease });
         expect(PutRequest.decode(PutRequest.encode(put))).toEqual(put);
@@ -141,8 +141,8 @@ describe('messages', () => {
 });
 
 describe('malformed input', () => {
-  test('never throws', () => {
-    assert(
+  test('never throws', async () => {
+    await assert(
       property(uint8Array({ maxLength: 100 }), (bytes) => {
         for (const type of [TxnRequest, RangeResponse, WatchResponse, StatusResponse, LeaseGrantRequest]) type.decode(bytes);
       }),

@@ -82,8 +82,8 @@ const message = oneof(
   record({ kind: constant('take-over' as const), ballot }),
 );
 
-test('returns every message of Multi-Paxos as it was', () => {
-  assert(
+test('returns every message of Multi-Paxos as it was', async () => {
+  await assert(
     property(message, (sent: MultiPaxosMessage) => {
       expect(multiPaxosCodec.decode(Uint8Array.from(multiPaxosCodec.encode(sent)))).toEqual(sent);
     }),

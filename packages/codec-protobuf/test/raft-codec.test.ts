@@ -89,8 +89,8 @@ const message = oneof(
   }),
 );
 
-test('returns every message as it was', () => {
-  assert(
+test('returns every message as it was', async () => {
+  await assert(
     property(message, (sent: RaftMessage) => {
       expect(raftCodec.decode(Uint8Array.from(raftCodec.encode(sent)))).toEqual(sent);
     }),

@@ -88,8 +88,8 @@ const message = oneof(
   record({ kind: constant('designate' as const), epoch: number, leader: number }),
 );
 
-test('returns every message as it was', () => {
-  assert(
+test('returns every message as it was', async () => {
+  await assert(
     property(message, (sent: ZabMessage) => {
       expect(zabCodec.decode(Uint8Array.from(zabCodec.encode(sent)))).toEqual(sent);
     }),

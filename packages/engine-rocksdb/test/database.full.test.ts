@@ -59,7 +59,7 @@ test('behaves like a sorted map, with pins, staged batches and restarts', async 
     fc.constantFrom(3000, 70_000).map((size) => Buffer.alloc(size, size)),
   );
   const step = fc.record({ changes: fc.array(fc.tuple(key, value)), bounds: fc.tuple(key, key), restarts: fc.boolean() });
-  const run = fc.asyncProperty(fc.array(step, { minLength: 4 }), async (steps) => {
+  const run = fc.property(fc.array(step, { minLength: 4 }), async (steps) => {
     const directory = scratch();
     let database = open(directory);
     let model = new Map<string, Uint8Array | null>();

@@ -7,8 +7,8 @@ function relativeError(value: number, exact: number): number {
 }
 
 describe('the portable exponential and logarithm', () => {
-  test('agree with those of the engine', () => {
-    fc.assert(
+  test('agree with those of the engine', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -690, max: 690, noNaN: true }), (exponent) => {
         expect(relativeError(exponential(exponent), Math.exp(exponent))).toBeLessThan(1e-13);
         const power = Math.exp(exponent);

@@ -6,8 +6,8 @@ const part = fc.integer({ min: 0, max: 3 });
 const epochs = fc.record({ round: part, owner: part });
 
 describe('epochs', () => {
-  test('are ordered by round, then by owner', () => {
-    fc.assert(
+  test('are ordered by round, then by owner', async () => {
+    await fc.assert(
       fc.property(epochs, epochs, (a, b) => {
         expect(Math.sign(compareEpochs(a, b))).toBe(Math.sign(a.round * 10 + a.owner - (b.round * 10 + b.owner)));
         expect(sameEpoch(a, b)).toBe(compareEpochs(a, b) === 0);

@@ -20,8 +20,8 @@ describe('quorum index', () => {
     expect(quorumIndex(majorities([1, 2, 3]), (voter) => reached.get(voter) ?? 0)).toBe(7);
   });
 
-  test('agrees with sorting, also beyond its scratch of 16', () => {
-    fc.assert(
+  test('agrees with sorting, also beyond its scratch of 16', async () => {
+    await fc.assert(
       fc.property(voterSet, indexes, (voters, values) => {
         const reached = new Map(values.map((value, voter) => [voter, value]));
         expect(quorumIndex(majorities(voters), reader(values))).toBe(naiveMajorityIndex(voters, reached));
@@ -29,8 +29,8 @@ describe('quorum index', () => {
     );
   });
 
-  test('is the lower of both halves of a joint configuration (thesis §4.3)', () => {
-    fc.assert(
+  test('is the lower of both halves of a joint configuration (thesis §4.3)', async () => {
+    await fc.assert(
       fc.property(voterSet, voterSet, indexes, (old, next, values) => {
         const reached = new Map(values.map((value, voter) => [voter, value]));
         const naive = Math.min(naiveMajorityIndex(old, reached), naiveMajorityIndex(next, reached));
@@ -39,8 +39,8 @@ describe('quorum index', () => {
     );
   });
 
-  test('is the highest index that has a quorum', () => {
-    fc.assert(
+  test('is the highest index that has a quorum', async () => {
+    await fc.assert(
       fc.property(voterSet, indexes, fc.integer({ min: 1, max: 40 }), (voters, values, size) => {
         const system = quorumsOfSize(voters, size);
         const found = quorumIndex(system, reader(values));
@@ -51,8 +51,8 @@ describe('quorum index', () => {
     );
   });
 
-  test('never decreases when a voter advances', () => {
-    fc.assert(
+  test('never decreases when a voter advances', async () => {
+    await fc.assert(
       fc.property(voterSet, voterSet, indexes, fc.nat(40), (old, next, values, moved) => {
         const system = majorities(old, next);
         const before = quorumIndex(system, reader(values));

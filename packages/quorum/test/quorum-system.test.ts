@@ -11,8 +11,8 @@ describe('majority', () => {
     expect([1, 2, 3, 4, 5, 6, 7].map(majorityOf)).toEqual([1, 2, 2, 3, 3, 4, 4]);
   });
 
-  test('agrees with counting, for every set of voters and answers', () => {
-    fc.assert(
+  test('agrees with counting, for every set of voters and answers', async () => {
+    await fc.assert(
       fc.property(voterSet, answers, (voters, yes) => {
         const has = new Set(yes);
         expect(isQuorum(majorities(voters), (voter) => has.has(voter))).toBe(isMajorityOf(voters, has));
@@ -42,8 +42,8 @@ describe('joint configuration', () => {
     expect(has(2, 3, 4)).toBe(true);
   });
 
-  test('agrees with counting each half', () => {
-    fc.assert(
+  test('agrees with counting each half', async () => {
+    await fc.assert(
       fc.property(voterSet, voterSet, answers, (old, next, yes) => {
         const has = new Set(yes);
         const system = majorities(old, next);
@@ -52,8 +52,8 @@ describe('joint configuration', () => {
     );
   });
 
-  test('its quorums meet every quorum of the old and of the new configuration', () => {
-    fc.assert(
+  test('its quorums meet every quorum of the old and of the new configuration', async () => {
+    await fc.assert(
       fc.property(voterSet, voterSet, answers, answers, (old, next, some, others) => {
         const joint = isQuorum(majorities(old, next), (voter) => some.includes(voter));
         const single = [old, next].some((voters) => isQuorum(majorities(voters), (voter) => others.includes(voter)));

@@ -52,8 +52,8 @@ describe('tally', () => {
     expect(createTally(system).result()).toBe('pending');
   });
 
-  test('is monotone: won stays won and lost stays lost', () => {
-    fc.assert(
+  test('is monotone: won stays won and lost stays lost', async () => {
+    await fc.assert(
       fc.property(voterSet, fc.option(voterSet, { nil: undefined }), votes, (voters, next, answers) => {
         const tally = createTally(majorities(voters, next));
         let before = tally.result();
@@ -67,8 +67,8 @@ describe('tally', () => {
     );
   });
 
-  test('agrees with trying every way in which the rest may answer', () => {
-    fc.assert(
+  test('agrees with trying every way in which the rest may answer', async () => {
+    await fc.assert(
       fc.property(voterSet, fc.integer({ min: 1, max: 6 }), votes, (voters, size, answers) => {
         const system = quorumsOfSize(voters, size);
         const tally = createTally(system);

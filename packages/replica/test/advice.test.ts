@@ -68,7 +68,7 @@ test('E_USAGE: a copy of bytes whose buffer can be resized, or is transferred', 
   const { replica, machine } = cluster.elected();
   const submit = (bytes: Uint8Array) => replica.submit(bytes, cluster.world.nowMs + 5000, () => {});
   // Use a Buffer, whose `slice` does not copy.
-  const resizable = Buffer.from(Reflect.construct(ArrayBuffer, [10, { maxByteLength: 20 }]) as ArrayBuffer);
+  const resizable = Buffer.from(new ArrayBuffer(10, { maxByteLength: 20 }));
   resizable.set(encodeText('append a x'));
   expect(() => submit(resizable)).toThrow(/Pass a copy: new Uint8Array\(command\)/u);
   submit(new Uint8Array(resizable));

@@ -4,9 +4,9 @@ import { plainEncoding } from '../src/api/encodings.ts';
 import { endOfKeys, prefixEnd, separator } from '../src/keys.ts';
 import { KeySample } from '../src/splits/key-sample.ts';
 
-test('a separator lies between its keys, and is a text if they are', () => {
+test('a separator lies between its keys, and is a text if they are', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'é', 'è', '€', '😀', '😁', '\0'), maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (a, b) => {
       fc.pre(a !== b);
       const [low, high] = [a, b].map((one) => plainEncoding.encodeKey(one, 'key')).toSorted();

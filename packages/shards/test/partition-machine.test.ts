@@ -154,9 +154,9 @@ function modelAfter(partition: TestPartition, changes: [string, string][], model
   return model;
 }
 
-test('pages return a range exactly, in both directions, and stop at a lock', () => {
+test('pages return a range exactly, in both directions, and stop at a lock', async () => {
   const cases = fc.tuple(writes, key, fc.oneof(key, fc.constant(endOfKeys)), key, fc.boolean(), fc.integer({ min: 1, max: 50 }));
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ([changes, low, high, locked, isReverse, maxEntries]) => {
       const partition = new TestPartition();
       const inRange = [...modelAfter(partition, changes).keys()].filter((name) => low <= name && name < high).toSorted();
@@ -181,8 +181,8 @@ test('pages return a range exactly, in both directions, and stop at a lock', () 
   );
 });
 
-test('a snapshot has the state at its start, whatever is applied while it is read', () => {
-  fc.assert(
+test('a snapshot has the state at its start, whatever is applied while it is read', async () => {
+  await fc.assert(
     fc.property(writes, writes, key, fc.integer({ min: 1, max: 300 }), (before, after, cut, chunkBytes) => {
       const partition = new TestPartition();
       const model = modelAfter(partition, before);

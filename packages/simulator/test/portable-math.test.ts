@@ -14,19 +14,19 @@ function fingerprint(of: (draw: number) => number): number {
 }
 
 describe('portable maths', () => {
-  test('logarithm agrees with Math.log', () => {
+  test('logarithm agrees with Math.log', async () => {
     expect(logarithm(1)).toBe(0);
     expect(logarithm(2 ** -32)).toBe(-32 * Math.LN2);
     const positive = fc.double({ min: Number.MIN_VALUE, max: Number.MAX_VALUE, noNaN: true });
-    fc.assert(fc.property(positive, (value) => relative(logarithm(value), Math.log(value)) < 1e-14));
+    await fc.assert(fc.property(positive, (value) => relative(logarithm(value), Math.log(value)) < 1e-14));
     const draw = fc.nat(2 ** 32 - 1).map((bits) => 1 - bits / 2 ** 32);
-    fc.assert(fc.property(draw, (value) => relative(logarithm(value), Math.log(value)) < 1e-14));
+    await fc.assert(fc.property(draw, (value) => relative(logarithm(value), Math.log(value)) < 1e-14));
   });
 
-  test('powerOfTwo agrees with the ** operator', () => {
+  test('powerOfTwo agrees with the ** operator', async () => {
     for (const exponent of [-1000, -1, 0, 1, 4, 52, 1000]) expect(powerOfTwo(exponent)).toBe(2 ** exponent);
     const exponents = fc.double({ min: -1000, max: 1000, noNaN: true });
-    fc.assert(fc.property(exponents, (exponent) => relative(powerOfTwo(exponent), 2 ** exponent) < 1e-14));
+    await fc.assert(fc.property(exponents, (exponent) => relative(powerOfTwo(exponent), 2 ** exponent) < 1e-14));
   });
 
   test('results stay bit-identical, because the run of a seed depends on them', () => {

@@ -44,9 +44,9 @@ function split(bytes: Uint8Array, sizes: readonly number[]): Uint8Array[] {
 }
 
 describe('decoding', () => {
-  test('returns the frames that were laid out, whatever the chunks are', () => {
+  test('returns the frames that were laid out, whatever the chunks are', async () => {
     const payload = uint8Array({ minLength: 1, maxLength: 40 });
-    assert(
+    await assert(
       property(
         array(payload, { maxLength: 20 }),
         array(integer({ min: 1, max: 70 }), { minLength: 1, maxLength: 9 }),
@@ -92,8 +92,8 @@ describe('decoding', () => {
     expect.assertions(1);
   });
 
-  test('never throws on random bytes, and never returns a frame that was not sent', () => {
-    assert(
+  test('never throws on random bytes, and never returns a frame that was not sent', async () => {
+    await assert(
       property(uint8Array({ maxLength: 200 }), array(integer({ min: 1, max: 40 }), { minLength: 1 }), (bytes, sizes) => {
         const { frames, problem } = decode(split(bytes, sizes));
         expect(frames).toEqual([]);
@@ -160,9 +160,9 @@ describe('decoding', () => {
 describe('a batch', () => {
   const bulk = { kind: frameKinds.bulk, chunks: [new Uint8Array(1_000_000)], length: 1_000_000 };
 
-  test('counts every byte that leaves, headers included', () => {
+  test('counts every byte that leaves, headers included', async () => {
     const lanes = array(constantFrom(0, 1, 2), { maxLength: 200 });
-    assert(
+    await assert(
       property(lanes, (places) => {
         const queue = new LaneQueues(headerBytes);
         for (const position of places) queue.push(position, frameOf(new Uint8Array(5_000)));

@@ -72,9 +72,9 @@ test('logs nothing for an unauthenticated peer that resets its connection', () =
   expect([...one.seen.calls, ...two.seen.calls]).toEqual(['up 2', 'up 1']);
 });
 
-test('survives any sequence of well-formed frames from an unauthenticated peer, and keeps its links', () => {
+test('survives any sequence of well-formed frames from an unauthenticated peer, and keeps its links', async () => {
   const frames = array(tuple(integer({ min: 0, max: 10 }), uint8Array({ minLength: 1, maxLength: 12 })), { maxLength: 8 });
-  assert(
+  await assert(
     property(frames, boolean(), (sent, introduced) => {
       const { network, one, two } = linked();
       const socket = network.dial({ host: '10.0.0.1', port: 2380 }, { opened() {}, data() {}, written() {}, closed() {} });

@@ -139,7 +139,7 @@ test.each([
 });
 
 test.each([
-  ['not a private X25519 key', generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), ''],
+  ['not a private X25519 key', generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }), ''],
   ['lists no key', a.pem, '# nobody'],
   ['line 1 has no public X25519 key', a.pem, `n1 ${a.pem.split('\n')[1]}`],
   ['line 2 repeats a key', a.pem, `n1 ${a.listed}\nn2 ${a.listed}`],

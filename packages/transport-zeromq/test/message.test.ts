@@ -13,10 +13,10 @@ function frameOf(...chunks: readonly Uint8Array[]): QueuedFrame {
 }
 
 describe('a message', () => {
-  test('reads back as it was laid out', () => {
+  test('reads back as it was laid out', async () => {
     const chunks = array(uint8Array({ minLength: 1, maxLength: 40 }), { minLength: 1, maxLength: 4 });
     const u32 = integer({ min: 0, max: 2 ** 32 - 1 });
-    assert(
+    await assert(
       property(array(chunks, { maxLength: 20 }), tuple(u32, u32), (frames, [position, acknowledged]) => {
         const laid = frames.map((pieces) => frameOf(...pieces));
         const message = encodeFrames(laid, { position, acknowledged }, tools);
@@ -41,8 +41,8 @@ describe('a message', () => {
 });
 
 describe('the next message', () => {
-  test('counts every byte that leaves, and keeps the order of each lane', () => {
-    assert(
+  test('counts every byte that leaves, and keeps the order of each lane', async () => {
+    await assert(
       property(array(constantFrom(0, 1, 2), { maxLength: 300 }), (places) => {
         const queue = new LaneQueues(frameHeadBytes);
         const filler = new MessageFiller();

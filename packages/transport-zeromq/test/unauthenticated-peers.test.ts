@@ -126,9 +126,9 @@ describe('a stranger', () => {
     expect(one.seen.troubles.map((text) => text.slice(0, 12))).toEqual(['E_NOT_MEMBER']);
   });
 
-  test('may send any well-formed frames, and the links of members stay', () => {
+  test('may send any well-formed frames, and the links of members stay', async () => {
     const frames = array(tuple(integer({ min: 0, max: 10 }), uint8Array({ minLength: 1, maxLength: 12 })), { maxLength: 8 });
-    assert(
+    await assert(
       property(frames, boolean(), (sent, introduced) => {
         const { network, one, two } = linked();
         const { dealer } = unknownPeer(network);
@@ -149,8 +149,8 @@ describe('a stranger', () => {
     );
   });
 
-  test('may send any bytes', () => {
-    assert(
+  test('may send any bytes', async () => {
+    await assert(
       property(array(uint8Array({ maxLength: 60 }), { maxLength: 5 }), (sent) => {
         const { network, one, two } = linked();
         const { dealer } = unknownPeer(network);

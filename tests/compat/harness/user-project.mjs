@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { software } from '../../../tooling/interop/software.mjs';
 import { readJson, root, workspaceFolders } from '../../../tooling/setup/repository.mjs';
 import { dataFolder, fixturesFolder } from './fixtures.mjs';
 import { killAll } from './processes.mjs';
@@ -17,15 +16,12 @@ export const productFolders = workspaceFolders().filter((folder) => /^(?:package
 /**
  * Creates a user's project, which has the released programs and has installed this checkout's build. This process then works in an empty
  * folder within it, with the project's commands on its path. Resolves with a function that undoes all that, and kills what still runs.
- *
- * @param {{ needsNewerNode?: boolean }} options `needsNewerNode`: the commands run on a Node that RocksDB supports
  */
-export async function enterProject({ needsNewerNode = false } = {}) {
-  const node = needsNewerNode ? await software.nodeForRocksdb() : process.execPath;
+export async function enterProject() {
   const project = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-compat-')));
   cpSync(fixturesFolder, project, { recursive: true, filter: (path) => path !== dataFolder });
   for (const name of importedModules) link(fileURLToPath(new URL(name, import.meta.url)), join(project, name));
-  install(join(project, 'node_modules'), node);
+  install(join(project, 'node_modules'));
   mkdirSync(join(project, 'here'));
 
   const before = process.cwd();
@@ -47,8 +43,8 @@ export async function enterProject({ needsNewerNode = false } = {}) {
 }
 
 /** Runs a function in a project of its own. */
-export async function inProject(options, work) {
-  const leave = await enterProject(options);
+export async function inProject(work) {
+  const leave = await enterProject();
   try {
     return await work();
   } finally {
@@ -57,13 +53,13 @@ export async function inProject(options, work) {
 }
 
 /** Links what `npm install` would provide. The package `quorate` is only assembled when it is installed, so it has just its manifest. */
-function install(modules, node) {
+function install(modules) {
   for (const folder of productFolders) {
     const { name, bin = {} } = readJson(folder, 'package.json');
     link(join(root, folder), join(modules, name));
     for (const [command, file] of Object.entries(bin)) link(join(root, folder, file), join(modules, '.bin', command));
   }
-  link(node, join(modules, '.bin/node'));
+  link(process.execPath, join(modules, '.bin/node'));
   link(join(root, 'package.json'), join(modules, 'quorate/package.json'));
   for (const tool of ['typescript', '@types/node']) link(join(root, 'node_modules', tool), join(modules, tool));
 }

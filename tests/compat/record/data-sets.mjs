@@ -21,7 +21,6 @@ export const dataSets = {
   'table-zab-export': { ...service('table', 'zab'), write: writeExport, signal: 'SIGTERM' },
   'table-zab-rocksdb': {
     ...service('table', 'zab', { flags: ['--engine=rocksdb'] }),
-    needsNewerNode: true,
     write: writeTables,
     signal: 'SIGTERM',
   },

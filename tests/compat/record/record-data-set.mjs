@@ -14,9 +14,9 @@ const excluded = ['lock', 'lock.*', 'LOG', 'LOG.*'].map((name) => `--exclude=*/$
 export async function recordDataSet(name, folder) {
   const plan = dataSets[name];
   const [archive, description] = [join(folder, `${name}.tar.gz`), join(folder, `${name}.json`)];
-  const dataSet = await inProject(plan, () => writeArchive(plan, archive));
+  const dataSet = await inProject(() => writeArchive(plan, archive));
   writeFileSync(description, `${JSON.stringify(dataSet, undefined, 1)}\n`);
-  await inProject(plan, () => checkDataSet(archive, JSON.parse(readFileSync(description, 'utf8'))));
+  await inProject(() => checkDataSet(archive, JSON.parse(readFileSync(description, 'utf8'))));
 }
 
 async function writeArchive({ write, signal, ...cluster }, archive) {

@@ -60,7 +60,7 @@ async function record(folder, only) {
     await recordDataSet(name, folder);
   }
   say('names, examples and offers');
-  await inProject({}, () => recordInterface(folder));
+  await inProject(() => recordInterface(folder));
   say('files of the simulator, the playground and the bench');
-  await inProject({}, () => recordToolFiles(join(folder, 'files')));
+  await inProject(() => recordToolFiles(join(folder, 'files')));
 }

@@ -10,7 +10,7 @@ describe.each(releases)('the data of %s', (release) => {
   test.each(dataSetsOf(release))('%s opens, and gives the recorded answers', async (name) => {
     const path = join(dataFolder, release, name);
     const dataSet = JSON.parse(readFileSync(`${path}.json`, 'utf8'));
-    onTestFinished(await enterProject(dataSet));
+    onTestFinished(await enterProject());
     await checkDataSet(`${path}.tar.gz`, dataSet);
   });
 });

@@ -86,12 +86,8 @@ let runs = 0;
 export async function runVitest(args, options) {
   const file = join(cacheFolder, `vitest-${process.pid}-${runs++}.json`);
   const program = join(root, 'node_modules', 'vitest', 'vitest.mjs');
-  const all = [program, 'run', '--reporter=./tooling/vitest/report-file.reporter.ts', ...args];
-  const { code, output } = await run(process.execPath, all, {
-    cwd: root,
-    ...options,
-    env: { ...options.env, TEST_REPORT_FILE: file },
-  });
+  const all = [program, 'run', '--reporter=json', `--outputFile.json=${file}`, ...args];
+  const { code, output } = await run(process.execPath, all, { cwd: root, ...options });
   const { testResults } = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : { testResults: [] };
   rmSync(file, { force: true });
   for (const result of testResults) result.name = relative(root, result.name).replaceAll('\\', '/');

@@ -53,7 +53,7 @@ function identity({ folder, manifest }: WorkspacePackage): string[] {
   if (manifest.license !== 'Apache-2.0') wrong.push('license: write "Apache-2.0"');
   if (manifest.type !== 'module') wrong.push('type: write "module"');
   if (manifest.sideEffects !== false) wrong.push('sideEffects: write false; no file may do anything by being imported');
-  if (manifest.engines?.['node'] !== '>=20.19') wrong.push('engines: write { "node": ">=20.19" }');
+  if (manifest.engines?.['node'] !== '>=26') wrong.push('engines: write { "node": ">=26" }');
   if (manifest.repository?.directory !== folder) wrong.push(`repository.directory: write "${folder}"`);
   return wrong;
 }

@@ -22,7 +22,7 @@ export function manifest(folder: string, changes: object = {}): SourceFile {
     repository: { directory: folder },
     type: 'module',
     sideEffects: false,
-    engines: { node: '>=20.19' },
+    engines: { node: '>=26' },
     exports: {
       '.': { '@quorate/source': './src/index.ts', types: './dist/index.d.ts', default: './dist/index.js' },
       './package.json': './package.json',

@@ -55,5 +55,5 @@ function unavailable(): string | undefined {
     return '--embedded needs the CPU time of other processes, which is unavailable here. Run it on Linux or macOS.';
   return hasGo()
     ? undefined
-    : 'there is no go in the PATH, which builds hashicorp/raft and Dragonboat. Install Go 1.25 or newer (https://go.dev/dl).';
+    : 'there is no go in the PATH, which builds hashicorp/raft and Dragonboat. Install Go 1.27 or newer (https://go.dev/dl).';
 }

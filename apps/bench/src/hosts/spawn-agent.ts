@@ -26,8 +26,8 @@ export function spawnAgent({ command: [program = '', ...words], node = 'node', b
     if (/^\{"id":.*\t$/su.test(line)) child.emit('message', JSON.parse(line));
     const version = /^node=v?(.+)/u.exec(line)?.[1];
     if (version === undefined) return;
-    if (version.localeCompare('20.19', 'en', { numeric: true }) >= 0) child.stdin.uncork();
-    else child.emit('error', new Error(`it has Node ${version}, but needs 20.19 or newer`));
+    if (version.localeCompare('26', 'en', { numeric: true }) >= 0) child.stdin.uncork();
+    else child.emit('error', new Error(`it has Node ${version}, but needs 26 or newer`));
   });
   return child;
 }

@@ -47,7 +47,7 @@ it.each([true, false])(
     const software = { etcd: '', etcdctl: '', zookeeper: '', versions: {}, problems: [] };
     const plan = { protocol: 'raft', rounds: 1, starts: 1, sliceMs: 100, checkPerfRounds: 1 };
     await runScorecard(run, { ...plan, parts: ['official'], arePartsNamed, software });
-    expect(run.notMeasured).toEqual([{ what: 'official', why: expect.stringContaining('needs Go 1.26') }]);
+    expect(run.notMeasured).toEqual([{ what: 'official', why: expect.stringContaining('needs Go 1.27') }]);
     expect(run.incomplete).toBe(arePartsNamed);
   },
 );

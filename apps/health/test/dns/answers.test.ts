@@ -184,7 +184,7 @@ describe('DNS', () => {
     expect(decode(answerQuery(good, 'udp', undefined) as Buffer)).toMatchObject({ rcode: 'SERVFAIL' });
   });
 
-  it('gives a valid answer or none to any mutated query', () => {
+  it('gives a valid answer or none to any mutated query', async () => {
     const option = { type: 'OPT', name: '.', udpPayloadSize: 512, options: [{ code: 8, ip: '10.0.0.0', sourcePrefixLength: 8 }] };
     const good = queryOf('blue.2.web.service.consul', 'SRV', { additionals: [option as never] });
     const mutations = fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { maxLength: 4 });
@@ -194,6 +194,6 @@ describe('DNS', () => {
       const response = answerQuery(message, 'udp', zone);
       return response ? decode(response).id === message.readUInt16BE(0) : (message[2] ?? 0) >= 0x80;
     });
-    expect(fc.check(property, { seed: 1, numRuns: 1000 }).counterexample).toBeNull();
+    await fc.assert(property, { seed: 1, numRuns: 1000 });
   });
 });

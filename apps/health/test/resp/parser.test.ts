@@ -60,17 +60,17 @@ const { reply } = fc.letrec<{ reply: RespReply }>((tie) => ({
 }));
 
 describe('however the bytes are split', () => {
-  test('requests are parsed as they were encoded', () => {
-    fc.assert(
+  test('requests are parsed as they were encoded', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(text)), chunkSizes, (requests, sizes) => {
         expect(parse(new RequestParser(), requests.map((words) => encodeResp(words)).join(''), sizes)).toEqual(requests);
       }),
     );
   });
 
-  test('inline requests are parsed as they were quoted', () => {
+  test('inline requests are parsed as they were quoted', async () => {
     const quoted = (word: string): string => `"${Buffer.from(word).toString('hex').replaceAll(/../gu, '\\x$&')}"`;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.array(text)), fc.constantFrom('\n', '\r\n'), chunkSizes, (requests, end, sizes) => {
         expect(parse(new RequestParser(), requests.map((words) => words.map(quoted).join(' ') + end).join(''), sizes)).toEqual(
           requests,
@@ -79,37 +79,40 @@ describe('however the bytes are split', () => {
     );
   });
 
-  test('replies are parsed as they were encoded, in both versions', () => {
-    fc.assert(
+  test('replies are parsed as they were encoded, in both versions', async () => {
+    await fc.assert(
       fc.property(fc.array(reply), fc.constantFrom(2, 3), chunkSizes, (replies, version, sizes) => {
         expect(parse(new ReplyParser(), replies.map((one) => encodeResp(one, version)).join(''), sizes)).toEqual(replies);
       }),
     );
   });
 
-  test.each([RequestParser, ReplyParser])('damaged input gives the same values and the same error in parser %#', (Parser) => {
-    const pieces = fc.array(
-      fc.oneof(
-        syntax,
-        fc.array(text, { maxLength: 3 }).map((words) => encodeResp(words)),
-      ),
-      { maxLength: 20 },
-    );
-    fc.assert(
-      fc.property(
-        pieces,
-        fc.nat(),
-        fc.nat(255),
-        chunkSizes,
-        fc.constantFrom(30, 1000),
-        (parts, position, byte, sizes, maxBytes) => {
-          const bytes = Buffer.from(`${parts.join('')}\n`);
-          bytes[position % bytes.length] = byte;
-          expect(parse(new Parser(maxBytes), bytes, sizes)).toEqual(parse(new Parser(maxBytes), bytes));
-        },
-      ),
-    );
-  });
+  test.each([RequestParser, ReplyParser])(
+    'damaged input gives the same values and the same error in parser %#',
+    async (Parser) => {
+      const pieces = fc.array(
+        fc.oneof(
+          syntax,
+          fc.array(text, { maxLength: 3 }).map((words) => encodeResp(words)),
+        ),
+        { maxLength: 20 },
+      );
+      await fc.assert(
+        fc.property(
+          pieces,
+          fc.nat(),
+          fc.nat(255),
+          chunkSizes,
+          fc.constantFrom(30, 1000),
+          (parts, position, byte, sizes, maxBytes) => {
+            const bytes = Buffer.from(`${parts.join('')}\n`);
+            bytes[position % bytes.length] = byte;
+            expect(parse(new Parser(maxBytes), bytes, sizes)).toEqual(parse(new Parser(maxBytes), bytes));
+          },
+        ),
+      );
+    },
+  );
 
   test.each([
     ['a line', `${'a'.repeat(4000)}\n`],

@@ -13,9 +13,9 @@ test.each([
   expect([...matching, ...others].filter(glob(pattern))).toEqual(matching);
 });
 
-test('a pattern matches what its regular expression matches', () => {
+test('a pattern matches what its regular expression matches', async () => {
   const pattern = fc.string({ unit: fc.constantFrom('a', 'b', '*', '?', '[ab]', '[^a]'), maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(pattern, fc.array(fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 6 })), (source, texts) => {
       const expression = new RegExp(`^${source.replaceAll('?', '.').replaceAll('*', '.*')}$`, 'u');
       expect(texts.filter(glob(source))).toEqual(texts.filter((text) => expression.test(text)));

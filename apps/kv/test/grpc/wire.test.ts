@@ -7,8 +7,8 @@ import { compareBytes } from '../../src/store/compare-bytes.ts';
 import { numberFieldBytes, putNumberField, putVarint, varintBytes } from '../../src/store/encoding/protobuf.ts';
 import * as fc from 'fast-check';
 
-test('every safe integer is written as a varint that the codec reads, with the predicted length', () => {
-  fc.assert(
+test('every safe integer is written as a varint that the codec reads, with the predicted length', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeNat(), fc.integer({ min: 0, max: 52 }), (number, shift) => {
       const value = Math.floor(number / 2 ** shift);
       const target = new Uint8Array(10);
@@ -20,9 +20,9 @@ test('every safe integer is written as a varint that the codec reads, with the p
   );
 });
 
-test('bytes are ordered as latin-1 texts are', () => {
+test('bytes are ordered as latin-1 texts are', async () => {
   const latin1 = (bytes: Uint8Array): string => String.fromCharCode(...bytes);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 6, max: 3 }), fc.uint8Array({ maxLength: 6, max: 3 }), (a, b) => {
       const [left, right] = [latin1(a), latin1(b)];
       expect(Math.sign(compareBytes(a, b))).toBe(left < right ? -1 : Number(left > right));

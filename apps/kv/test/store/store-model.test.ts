@@ -123,8 +123,8 @@ function textOf(event: KvEvent): string {
 describe.each([1, 2])('version %i of the store against a naive model', (version) => {
   const steps = stepsOf(version);
 
-  test('gives the same replies for any commands, across snapshots and restores', () => {
-    fc.assert(
+  test('gives the same replies for any commands, across snapshots and restores', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const store = new StoreDriver(undefined, version);
         const twin = new StoreDriver(undefined, version);
@@ -146,10 +146,10 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
     );
   });
 
-  test('gives the same replies if work spans many turns, and no reader sees half a command', () => {
+  test('gives the same replies if work spans many turns, and no reader sees half a command', async () => {
     let reads = 0;
     const stepSize = fc.record({ keys: fc.integer({ min: 1, max: 3 }), bytes: fc.constantFrom(1, 60, 300) });
-    fc.assert(
+    await fc.assert(
       fc.property(stepSize, steps, (slow, all) => {
         const store = new StoreDriver(slow, version);
         // The first command of a version changes the format of snapshots, and so the hash, as it begins.
@@ -199,8 +199,8 @@ describe.each([1, 2])('version %i of the store against a naive model', (version)
     expect(answers[0]).toEqual(answers[1]);
   });
 
-  test('emits one event per changed key, in order, and replaying them gives the newest contents', () => {
-    fc.assert(
+  test('emits one event per changed key, in order, and replaying them gives the newest contents', async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const store = new StoreDriver(undefined, version);
         const replayed = new Map<string, string>();

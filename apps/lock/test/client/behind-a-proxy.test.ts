@@ -207,7 +207,7 @@ test('a request keeps its connection for a while after its caller has given up, 
   const signals: AbortSignal[] = [];
   const client = world.client({
     fetch: (input, init) => {
-      if (!new URL(input).pathname.endsWith('/acquire')) return world.fetch(input, init);
+      if (!new URL(input as string | URL).pathname.endsWith('/acquire')) return world.fetch(input, init);
       const signal = init?.signal as AbortSignal;
       signals.push(signal);
       return new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason as Error)));

@@ -91,9 +91,9 @@ function commandOf(draft: Draft, model: NaiveLocks): LockCommand {
   }
 }
 
-test('behaves like a naive model of the rules, also across restores', () => {
+test('behaves like a naive model of the rules, also across restores', async () => {
   const seen = new Set<string>();
-  assert(
+  await assert(
     property(drafts, (script) => {
       let driver = new LockDriver();
       const model = new NaiveLocks();

@@ -89,9 +89,9 @@ test('no limit takes effect while a member of an earlier version could not enfor
   expect(member.machine.memory.limits).toEqual([]);
 });
 
-test('the memory of locks is counted as a restored member counts it, and is all given back', () => {
+test('the memory of locks is counted as a restored member counts it, and is all given back', async () => {
   const step = fc.record({ kind: fc.nat(8), who: fc.nat(2), lock: fc.constantFrom(0, 1, 2, 3), size: fc.nat(9) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
       const driver = new LockDriver();
       const empty = driver.machine.memory.usedBytes;

@@ -7,9 +7,9 @@ import { bytes, ManualMember, restore, textOf } from './manual-member.ts';
 const many = (count, make) => Array.from({ length: count }, (_, i) => make(i));
 const contentOf = ({ tree }) => new Map(Array.from(tree.nodes(), ({ path, data }) => [path, textOf(data)]));
 
-test('znodes keep their content while records move and rows are used again, also in snapshots that are open meanwhile', () => {
+test('znodes keep their content while records move and rows are used again, also in snapshots that are open meanwhile', async () => {
   const change = fc.record({ name: fc.nat(150), size: fc.oneof(fc.nat(200), fc.nat(3000)), deletes: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 500, maxLength: 500 }), (changes) => {
       const member = new ManualMember();
       const client = member.connect();
@@ -75,9 +75,9 @@ test('a text that is no valid path finds no znode', () => {
   expect(['', 'a', '//', '//a', '/a/', '/a//', '/\u0161'].filter((path) => member.machine.tree.get(path))).toEqual([]);
 });
 
-test('a map of texts keeps long and short keys in the order of their insertion', () => {
+test('a map of texts keeps long and short keys in the order of their insertion', async () => {
   const key = fc.tuple(fc.nat(3), fc.constantFrom(1, 16_383, 16_384)).map(([n, length]) => String(n).padStart(length, 'x'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(key, fc.option(fc.nat()))), (steps) => {
       const [map, model] = [new TextMap(), new Map()];
       for (const [text, value] of steps) {

@@ -27,8 +27,8 @@ const operations = fc.array(
 const runs = { numRuns: 40 };
 
 describe('the tree', () => {
-  test('is in a snapshot as it was when that began, and a member restored from it stays equal', () => {
-    fc.assert(
+  test('is in a snapshot as it was when that began, and a member restored from it stays equal', async () => {
+    await fc.assert(
       fc.property(operations, operations, (before, after) => {
         const member = new ManualMember();
         const client = member.connect();
@@ -49,8 +49,8 @@ describe('the tree', () => {
     );
   });
 
-  test('keeps nothing of a multi that fails', () => {
-    fc.assert(
+  test('keeps nothing of a multi that fails', async () => {
+    await fc.assert(
       fc.property(operations, fc.array(write, { maxLength: 6 }), (before, writes) => {
         const member = new ManualMember();
         const client = member.connect();
@@ -64,14 +64,14 @@ describe('the tree', () => {
     );
   });
 
-  test('takes any bytes as a request or a command', () => {
+  test('takes any bytes as a request or a command', async () => {
     const member = new ManualMember();
     const field = fc.oneof(
       fc.constantFrom([0, 0, 0, 2, 47, 97], [255, 255, 255, 255], [0, 0, 0, 1], [127, 255, 255, 255]),
       fc.array(fc.nat(255), { maxLength: 5 }),
     );
     const type = fc.oneof(fc.integer({ min: 1, max: 22 }), fc.integer({ min: 100, max: 107 }));
-    fc.assert(
+    await fc.assert(
       fc.property(type, fc.array(field, { maxLength: 8 }), (number, fields) => {
         const { socket, conversation } = member.connect();
         conversation.ended();

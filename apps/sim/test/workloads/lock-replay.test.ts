@@ -49,9 +49,9 @@ describe('the replay of the delivered log', () => {
     nth: integer({ min: 0, max: 5 }),
   });
 
-  test('predicts the reply of the state machine to every request, in any order of commands', () => {
+  test('predicts the reply of the state machine to every request, in any order of commands', async () => {
     const seen = new Set<string>();
-    assert(
+    await assert(
       property(array(step, { minLength: 1, maxLength: 80, size: 'max' }), (steps) => {
         const { replay, run } = both();
         const sessions = [0, 1, 2, 3].map(() => {

@@ -74,9 +74,9 @@ describe('an update', () => {
     expect(reads).toBeLessThan(50);
   });
 
-  test('leaves its input as it was, and gives a canonical item in which the other attributes are the same', () => {
+  test('leaves its input as it was, and gives a canonical item in which the other attributes are the same', async () => {
     let applied = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(updates, fc.array(smallItems, { minLength: 5 }), (update, items) => {
         const before = JSON.stringify([update, items]);
         const others = (item) => Object.entries(item).filter(([name]) => update.every(({ path }) => path[0] !== name));

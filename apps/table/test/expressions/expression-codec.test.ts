@@ -28,8 +28,8 @@ describe('stored expressions', () => {
     expect(plain(decodeExpressions(Buffer.from(stored, 'hex')))).toEqual(plain(sample));
   });
 
-  test('are decoded as they were', () => {
-    fc.assert(
+  test('are decoded as they were', async () => {
+    await fc.assert(
       fc.property(fc.record({ condition: conditions, update: updates }, { requiredKeys: [] }), (expressions) => {
         expect(plain(decodeExpressions(encodeExpressions(expressions)))).toEqual(plain(expressions));
       }),

@@ -56,16 +56,16 @@ describe('a condition', () => {
     expect(holds(`${'NOT '.repeat(299)}a = :n`, { a: N(2) })).toBe(true);
   });
 
-  test('has the result of a naive evaluation', () => {
-    fc.assert(
+  test('has the result of a naive evaluation', async () => {
+    await fc.assert(
       fc.property(conditions, fc.array(smallItems, { minLength: 5 }), (condition, items) => {
         expect(items.map((item) => matches(condition, item))).toEqual(items.map((item) => naive(condition, item)));
       }),
     );
   });
 
-  test('finds the same values equal as a comparison of their elements', () => {
-    fc.assert(
+  test('finds the same values equal as a comparison of their elements', async () => {
+    await fc.assert(
       fc.property(fc.array(smallItems, { maxLength: 5 }), (items) => {
         const all = items.flatMap((item) => [M(item), ...Object.values(item)]);
         expect(all.filter((a) => all.some((b) => areEqual(a, b) !== valuesEqual(a, b)))).toEqual([]);
@@ -97,11 +97,11 @@ describe('the cost of a condition', () => {
     expect(holds(`NOT (${text}) AND contains(a, :end)`, { a: S(`${half.repeat(4)}c`) }, values)).toBe(true);
   });
 
-  test('changes no answer when the searches have become expensive', () => {
+  test('changes no answer when the searches have become expensive', async () => {
     const texts = (maxLength) =>
       fc.array(fc.string({ unit: fc.constantFrom('a', 'b', '\0'), maxLength, size: 'max' }), { maxLength: 8 });
     const expensive = ['x'.repeat(2001), 'x'.repeat(2000)];
-    fc.assert(
+    await fc.assert(
       fc.property(texts(20), texts(5), (wholes, parts) => {
         const searches = [expensive, ...wholes.flatMap((text) => parts.map((part) => [text, part]))];
         let listed = 0;

@@ -136,19 +136,19 @@ describe('the parser', () => {
     expect(updatedPaths(parse('Update', 'REMOVE a.b SET c = d ADD e :n'))).toEqual([['a', 'b'], ['c'], ['e']]);
   });
 
-  test('reads back any tree that is printed', () => {
-    fc.assert(
+  test('reads back any tree that is printed', async () => {
+    await fc.assert(
       fc.property(conditions, updates, (condition, update) => {
         expect(plain(parseExpressions(print(condition, update)))).toEqual(plain({ condition, update }));
       }),
     );
   });
 
-  test('throws nothing but ValidationException for random and for damaged text', () => {
+  test('throws nothing but ValidationException for random and for damaged text', async () => {
     const words = 'a b #a :s :n :l :none ( ( ) ) , . [ ] 0 = < + NOT AND OR IN BETWEEN SET ADD REMOVE size contains list_append';
     const token = fc.oneof(fc.constantFrom(...words.split(' ')), fc.string({ unit: 'binary', maxLength: 2 }));
     const edits = fc.array(fc.tuple(fc.nat(), fc.nat(2), fc.array(token, { maxLength: 2 })), { minLength: 1, maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(conditions, updates, edits, fc.array(token), (condition, update, edits, random) => {
         const request = print(condition, update);
         const damaged = [request.ConditionExpression, request.UpdateExpression].map((text) => {

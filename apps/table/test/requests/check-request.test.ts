@@ -218,14 +218,14 @@ test('a message stays short however large or deep the request is', () => {
   }
 });
 
-test('any JSON in any place of a request is accepted, or refused with an error of the API', () => {
+test('any JSON in any place of a request is accepted, or refused with an error of the API', async () => {
   const replace = (json, [choice, ...rest]: number[], value: unknown) => {
     if (choice === undefined || typeof json !== 'object') return value;
     const key = Object.keys(json)[choice % Object.keys(json).length];
     return Object.assign(structuredClone(json), { [key]: replace(json[key], rest, value) });
   };
   const places = fc.array(fc.nat(), { minLength: 1, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...Object.keys(valid)), places, fc.jsonValue({ maxDepth: 2 }), (operation, place, value) => {
       expect(failure(operation, replace(valid[operation], place, value))).toMatch(
         /^(accepted|(Validation|Serialization)Exception: )/,

@@ -25,13 +25,13 @@ function spaceWith(item: object, ...otherKeys: string[]) {
   return { space: { name: 'people', settings: JSON.stringify(table) }, records, ranges: [{ generation: 3 }] };
 }
 
-test("an item's key is decoded into its attributes", () => {
+test("an item's key is decoded into its attributes", async () => {
   const scalars = fc.oneof(
     texts.map((S) => ({ S })),
     numbers.map((N) => ({ N })),
     binaries.map((B) => ({ B })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(scalars, scalars, (a, b) => {
       const keys = Object.entries({ a, b }).map(([name, value]) => ({ name, type: typeOf(value) }));
       expect({ ...decodeItemKey(keys, itemKey({ keys }, { a, b })) }).toEqual({ a, b });

@@ -40,7 +40,7 @@ test.each([
     ...billing,
   });
   await call('UpdateTimeToLive', { TableName: 'first', TimeToLiveSpecification: { Enabled: true, AttributeName: 'until' } });
-  for (const [id, item] of fc.sample(anyItems, 15).entries())
+  for (const [id, item] of (await fc.sample(anyItems, { numRuns: 15 })).entries())
     await call('PutItem', {
       TableName: 'first',
       Item: { ...item, id: { N: String(id) }, sort: { B: 'AA==' }, owner: { S: 'ann' } },

@@ -12,8 +12,10 @@ function nested(depth: number): unknown {
   return value;
 }
 
-test('a canonical item passes unchanged', () => {
-  fc.assert(fc.property(items, (item) => JSON.stringify(checkItem(JSON.parse(JSON.stringify(item)))) === JSON.stringify(item)));
+test('a canonical item passes unchanged', async () => {
+  await fc.assert(
+    fc.property(items, (item) => JSON.stringify(checkItem(JSON.parse(JSON.stringify(item)))) === JSON.stringify(item)),
+  );
 });
 
 test('numbers become canonical at any depth, and fields that are null or unknown are dropped', () => {
@@ -68,7 +70,7 @@ test('JSON of the wrong type is a SerializationException', () => {
   }
 });
 
-test('no JSON causes any error but an ApiError', () => {
+test('no JSON causes any error but an ApiError', async () => {
   const type = fc.constantFrom('S', 'N', 'B', 'BOOL', 'NULL', 'L', 'M', 'SS', 'NS', 'BS');
   const isHandled = (json: unknown): boolean => {
     try {
@@ -77,11 +79,11 @@ test('no JSON causes any error but an ApiError', () => {
       return error instanceof ApiError;
     }
   };
-  fc.assert(fc.property(fc.dictionary(type, fc.jsonValue({ maxDepth: 2 }), { maxKeys: 2 }), isHandled));
+  await fc.assert(fc.property(fc.dictionary(type, fc.jsonValue({ maxDepth: 2 }), { maxKeys: 2 }), isHandled));
 });
 
-test("base64 agrees with Node's, and only Node's own spelling is canonical", () => {
-  fc.assert(
+test("base64 agrees with Node's, and only Node's own spelling is canonical", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       const text = Buffer.from(bytes).toString('base64');
       expect([base64OfBytes(bytes), bytesOfBase64(text), isCanonicalBase64(text)]).toEqual([text, bytes, true]);
@@ -89,7 +91,7 @@ test("base64 agrees with Node's, and only Node's own spelling is canonical", () 
   );
   const quads = fc.string({ unit: fc.constantFrom('A', 'B', 'E', 'Q', '=', '-', '\n'), minLength: 4, maxLength: 4 });
   const texts = fc.array(quads, { maxLength: 2 }).map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => isCanonicalBase64(text) === (Buffer.from(text, 'base64').toString('base64') === text)),
     { numRuns: 2000 },
   );

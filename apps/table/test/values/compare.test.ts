@@ -4,8 +4,8 @@ import { compareValues, valuesEqual } from '../../src/values/compare.ts';
 import type { Value } from '../../src/values/value.ts';
 import { binaries, texts, values } from '../support/arbitraries.ts';
 
-test('a value equals its copy, whatever the order of sets and names', () => {
-  fc.assert(fc.property(values, (value) => valuesEqual(value, JSON.parse(JSON.stringify(value)))));
+test('a value equals its copy, whatever the order of sets and names', async () => {
+  await fc.assert(fc.property(values, (value) => valuesEqual(value, JSON.parse(JSON.stringify(value)))));
   expect(
     valuesEqual({ M: { a: { SS: ['x', 'y'] }, b: { NULL: true } } }, { M: { b: { NULL: true }, a: { SS: ['y', 'x'] } } }),
   ).toBe(true);
@@ -30,13 +30,15 @@ test('values differ by type, content and the order of lists', () => {
   for (const a of all) expect(all.filter((b) => valuesEqual(a, b))).toEqual([a]);
 });
 
-test('strings compare by UTF-8 and binary values without sign', () => {
+test('strings compare by UTF-8 and binary values without sign', async () => {
   expect(compareValues({ S: '\uFFFF' }, { S: '😀' })).toBe(-1);
-  fc.assert(
+  await fc.assert(
     fc.property(texts, texts, (a, b) => compareValues({ S: a }, { S: b }) === Buffer.compare(Buffer.from(a), Buffer.from(b))),
   );
   const bytes = (text: string): Buffer => Buffer.from(text, 'base64');
-  fc.assert(fc.property(binaries, binaries, (a, b) => compareValues({ B: a }, { B: b }) === Buffer.compare(bytes(a), bytes(b))));
+  await fc.assert(
+    fc.property(binaries, binaries, (a, b) => compareValues({ B: a }, { B: b }) === Buffer.compare(bytes(a), bytes(b))),
+  );
 });
 
 test('other types and mixed types have no order', () => {

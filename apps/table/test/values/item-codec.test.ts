@@ -29,8 +29,8 @@ test('the stored format stays as it is', () => {
   expect(decodeItem(Buffer.from(stored, 'hex'))).toEqual(everyType);
 });
 
-test('every item comes back as it was, and its size is in the header', () => {
-  fc.assert(fc.property(items, expectRoundTrip));
+test('every item comes back as it was, and its size is in the header', async () => {
+  await fc.assert(fc.property(items, expectRoundTrip));
   expectRoundTrip({ large: { S: '\uFEFFé'.padEnd(maxItemBytes - 8, '\u0001') } });
 });
 

@@ -23,8 +23,8 @@ test.each<[string, fc.Arbitrary<Value>]>([
   ['S', texts.map((S) => ({ S }))],
   ['N', numbers.map((N) => ({ N }))],
   ['B', binaries.map((B) => ({ B }))],
-])('keys of type %s compare as their values do, and none is a prefix of another', (_, values) => {
-  fc.assert(
+])('keys of type %s compare as their values do, and none is a prefix of another', async (_, values) => {
+  await fc.assert(
     fc.property(fc.array(values, { minLength: 8 }), (some) => {
       const keys = some.map((value) => ({ value, key: encodeKeyValue(value) }));
       return keys.every((a) =>
@@ -37,13 +37,13 @@ test.each<[string, fc.Arbitrary<Value>]>([
   );
 });
 
-test('a key begins with an encoded prefix exactly if its value begins with the prefix', () => {
+test('a key begins with an encoded prefix exactly if its value begins with the prefix', async () => {
   const contents = fc.string({ unit: fc.constantFrom('\0', '\u0001', 'ÿ'), maxLength: 3 });
   const types = fc.constantFrom<(text: string) => Value>(
     (S) => ({ S }),
     (text) => ({ B: btoa(text) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(types, contents, contents, (of, text, prefix) => {
       // Other parts of a key may follow the value.
       const key = `${hex(encodeKeyValue(of(text)))}ff00ff`;

@@ -6,7 +6,7 @@ import { numbers } from '../support/arbitraries.ts';
 
 const nines = '9'.repeat(38);
 
-test('numbers lose their exponent, their plus sign and their leading and trailing zeros', () => {
+test('numbers lose their exponent, their plus sign and their leading and trailing zeros', async () => {
   const spellings = {
     '-0': '0',
     '0.00': '0',
@@ -22,7 +22,7 @@ test('numbers lose their exponent, their plus sign and their leading and trailin
   for (const [text, canonical] of Object.entries(spellings)) expect(canonicalNumber(text), text).toBe(canonical);
   expect(canonicalNumber(`${nines}e88`)).toBe(nines + '0'.repeat(88));
   expect(canonicalNumber('1e-130')).toBe(`0.${'0'.repeat(129)}1`);
-  fc.assert(
+  await fc.assert(
     fc.property(numbers, (text) => canonicalNumber(text) === text && canonicalNumber(new Big(text).toExponential()) === text),
   );
 });
@@ -53,8 +53,8 @@ test('sums and differences are exact, or refused', () => {
   expect(() => subtractNumbers(canonicalNumber('1.1e-130'), canonicalNumber('1e-130'))).toThrow('underflow');
 });
 
-test('numbers compare exactly, also where doubles cannot tell them apart', () => {
+test('numbers compare exactly, also where doubles cannot tell them apart', async () => {
   expect(compareNumbers(nines, `${nines.slice(1)}8`)).toBe(1);
   expect(compareNumbers(`-${nines}`, `-${nines.slice(1)}8`)).toBe(-1);
-  fc.assert(fc.property(numbers, numbers, (a, b) => compareNumbers(a, b) === new Big(a).cmp(b)));
+  await fc.assert(fc.property(numbers, numbers, (a, b) => compareNumbers(a, b) === new Big(a).cmp(b)));
 });

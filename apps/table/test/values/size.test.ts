@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { itemSize, valueSize } from '../../src/values/size.ts';
 import { texts } from '../support/arbitraries.ts';
 
-test('a string counts its bytes in UTF-8', () => {
-  fc.assert(fc.property(texts, (S) => valueSize({ S }) === Buffer.byteLength(S)));
+test('a string counts its bytes in UTF-8', async () => {
+  await fc.assert(fc.property(texts, (S) => valueSize({ S }) === Buffer.byteLength(S)));
 });
 
 test('a number counts its digits in base 100, its exponent and its minus sign', () => {

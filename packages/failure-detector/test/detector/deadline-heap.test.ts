@@ -10,8 +10,8 @@ const step = fc.record({
 });
 
 describe('the heap of deadlines', () => {
-  test('returns the earliest deadline after any sequence of additions, moves and removals', () => {
-    fc.assert(
+  test('returns the earliest deadline after any sequence of additions, moves and removals', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const heap = new DeadlineHeap<Timed>();
         const items: Timed[] = Array.from({ length: 20 }, () => ({ deadline: 50, key: 0, position: -1 }));

@@ -37,8 +37,8 @@ function tell(strategy: DetectorStrategy, steps: readonly (readonly [number, num
 }
 
 describe.each(strategies)('%s', (_, strategy) => {
-  test('raises its suspicion until a heartbeat arrives, and suspects exactly at the threshold', () => {
-    fc.assert(
+  test('raises its suspicion until a heartbeat arrives, and suspects exactly at the threshold', async () => {
+    await fc.assert(
       fc.property(timeline, fc.array(fc.double({ min: 0, max: 300, noNaN: true }), { maxLength: 20 }), (steps, waits) => {
         const { detector, now } = tell(strategy, steps);
         for (const peer of peers) {
@@ -56,8 +56,8 @@ describe.each(strategies)('%s', (_, strategy) => {
     );
   });
 
-  test('reports the next deadline exactly: no further peer is suspected before it, and one is at it', () => {
-    fc.assert(
+  test('reports the next deadline exactly: no further peer is suspected before it, and one is at it', async () => {
+    await fc.assert(
       fc.property(timeline, (steps) => {
         const { detector, now } = tell(strategy, steps);
         let suspected = detector.expired(now).length;
@@ -74,8 +74,8 @@ describe.each(strategies)('%s', (_, strategy) => {
     );
   });
 
-  test('trusts a peer that has recovered', () => {
-    fc.assert(
+  test('trusts a peer that has recovered', async () => {
+    await fc.assert(
       fc.property(timeline, (steps) => {
         const { detector, now } = tell(strategy, steps);
         const beats = 2 * window;
@@ -85,9 +85,9 @@ describe.each(strategies)('%s', (_, strategy) => {
     );
   });
 
-  test('suspects no peer because of a stall of its own process, even if heartbeats queued up during it', () => {
+  test('suspects no peer because of a stall of its own process, even if heartbeats queued up during it', async () => {
     const backlog = fc.array(fc.integer({ min: 1, max: peers.length }), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(timeline, fc.integer({ min: 1, max: 100_000 }), backlog, (steps, length, waiting) => {
         const { detector, changes, now } = tell(strategy, steps);
         const suspected = detector.expired(now);
@@ -105,8 +105,8 @@ describe.each(strategies)('%s', (_, strategy) => {
     );
   });
 
-  test('reports every change once, in chronological order, alternating suspicion and trust', () => {
-    fc.assert(
+  test('reports every change once, in chronological order, alternating suspicion and trust', async () => {
+    await fc.assert(
       fc.property(timeline, (steps) => {
         const { detector, changes, now } = tell(strategy, steps);
         detector.expired(now);
@@ -123,8 +123,8 @@ describe.each(strategies)('%s', (_, strategy) => {
 });
 
 describe('a fixed timeout', () => {
-  test('never moves the deadline of a trusted peer back by a heartbeat', () => {
-    fc.assert(
+  test('never moves the deadline of a trusted peer back by a heartbeat', async () => {
+    await fc.assert(
       fc.property(timeline, (steps) => {
         const detector = fixedTimeout({ timeoutMs: 250 }).create();
         detector.expect(1, 0);

@@ -21,9 +21,9 @@ describe('the running time', () => {
     expect(clock.toRun(350)).toBe(100);
   });
 
-  test('never decreases', () => {
+  test('never decreases', async () => {
     const moments = fc.array(fc.tuple(fc.integer({ min: 0, max: 50 }), fc.boolean()), { maxLength: 50 });
-    fc.assert(
+    await fc.assert(
       fc.property(moments, (steps) => {
         const clock = createRunClock();
         let now = 0;

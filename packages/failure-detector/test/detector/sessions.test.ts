@@ -12,8 +12,8 @@ const deeds = fc.array(
   { maxLength: 120 },
 );
 
-test('sessions with individual timeouts expire like a plain list of deadlines, across stalls, renewals and closes', () => {
-  fc.assert(
+test('sessions with individual timeouts expire like a plain list of deadlines, across stalls, renewals and closes', async () => {
+  await fc.assert(
     fc.property(deeds, (steps) => {
       const detector = fixedTimeout().create();
       const plain = new Map<number, { timeoutMs: number; deadline: number }>();

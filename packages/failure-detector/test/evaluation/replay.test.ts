@@ -64,8 +64,8 @@ function only(replays: readonly PeerReplay[]): PeerReplay {
 }
 
 describe('a replay', () => {
-  test.each(pairs)('agrees at every moment with a stateless implementation: %s', (_, { strategy, suspects }) => {
-    fc.assert(
+  test.each(pairs)('agrees at every moment with a stateless implementation: %s', async (_, { strategy, suspects }) => {
+    await fc.assert(
       fc.property(arrivals, (trained) => {
         const replay = only(replayTrace(traceOf(trained), strategy));
         const near = replay.changes.flatMap(({ atMs }) => [atMs - 1e-6, atMs + 1e-6]);
@@ -79,9 +79,9 @@ describe('a replay', () => {
     );
   });
 
-  test('blames no peer for a stall, like a millisecond countdown that pauses during it', () => {
+  test('blames no peer for a stall, like a millisecond countdown that pauses during it', async () => {
     const pauses = fc.array(fc.tuple(fc.integer({ min: 1, max: 900 }), fc.integer({ min: 1, max: 900 })), { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(arrivals, pauses, (sent, lengths) => {
         const stalls: Stall[] = [];
         for (const [wait, length] of lengths) {

@@ -12,9 +12,9 @@ function varianceOf(samples: readonly number[]): number {
 }
 
 describe('a window of samples', () => {
-  test('has the same mean and variance as a direct computation over the last samples', () => {
+  test('has the same mean and variance as a direct computation over the last samples', async () => {
     const samples = fc.array(fc.double({ min: -10_000, max: 10_000, noNaN: true }), { minLength: 1, maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(samples, fc.integer({ min: 1, max: 50 }), (all, limit) => {
         const window = new SampleWindow(limit);
         for (const [i, sample] of all.entries()) {

@@ -59,9 +59,11 @@ export class LocalCalls {
     const { slices, context } = this;
     if (options !== undefined) return replica?.hooks?.execute?.(bytes, deadlineMs, options, done);
     if (operation === 'command') replica?.submit(bytes, deadlineMs, done, isUrgent(machine, bytes));
-    else if (
-      !(replica?.hooks && machine && holdWatch({ hooks: replica.hooks, machine, clock: context.host, slices }, bytes, done))
-    )
+    else if (!(
+      replica?.hooks &&
+      machine &&
+      holdWatch({ hooks: replica.hooks, machine, clock: context.host, slices }, bytes, done)
+    ))
       replica?.query(bytes, operation, deadlineMs, done);
     return undefined;
   }

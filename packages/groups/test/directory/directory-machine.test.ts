@@ -106,7 +106,7 @@ test('a seeded group takes its name only from the expected group, and does not o
   expect([...machine.groups.keys(), machine.named('g')?.id]).toEqual([2, 2]);
 });
 
-test('no order of commands reuses a member id, changes a genesis, or is lost in a snapshot', () => {
+test('no order of commands reuses a member id, changes a genesis, or is lost in a snapshot', async () => {
   const id = fc.integer({ min: 1, max: 5 });
   const ids = fc.uniqueArray(fc.integer({ min: 1, max: 6 }), { maxLength: 3 });
   const group = fc.integer({ min: 1, max: 2 });
@@ -150,7 +150,7 @@ test('no order of commands reuses a member id, changes a genesis, or is lost in 
       machine.stateHash(),
     ]);
   };
-  fc.assert(fc.property(fc.array(command, { minLength: 10, maxLength: 20 }), holds), { numRuns: 15 });
+  await fc.assert(fc.property(fc.array(command, { minLength: 10, maxLength: 20 }), holds), { numRuns: 15 });
   expect(applyBytes(placed(), encodeText('[{'))).toEqual([]);
 });
 

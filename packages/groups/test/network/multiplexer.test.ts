@@ -333,7 +333,7 @@ describe('malformed input', () => {
     expect([node.logs.map((text) => text.split(':')[0]), node.network.isUp(2)]).toEqual([[code], false]);
   });
 
-  test('no packet throws', () => {
+  test('no packet throws', async () => {
     const { opening } = handMade();
     const id = fc.constantFrom(0, 2, 11, 12, 13);
     const payload = fc.oneof(
@@ -352,7 +352,7 @@ describe('malformed input', () => {
         for (const text of node.logs) expect(text).toMatch(/^E_(DECODE|VERSION|PROTOCOL): /u);
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 200 });
+    await fc.assert(property, { seed: 1, numRuns: 200 });
   });
 });
 

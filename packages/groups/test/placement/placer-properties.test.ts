@@ -106,15 +106,15 @@ function checkStep(step: PlacerStep, before: PlacerGroup, nodes: readonly Placer
 }
 
 describe('from any state, the placer', () => {
-  it('converges by steps that keep a quorum, the regions and what the group survives', () => {
+  it('converges by steps that keep a quorum, the regions and what the group survives', async () => {
     const property = fc.property(clusters(mostly('up', 'down', 'dead'), mostly(false, true)), groupLists, (nodes, groups) => {
       const { steps } = settle({ nodes, groups }, (step, before) => checkStep(step, before, nodes));
       expect(settle({ nodes, groups }).steps).toEqual(steps);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  it('meets every placement that the nodes which are up can meet', () => {
+  it('meets every placement that the nodes which are up can meet', async () => {
     let met = 0;
     const property = fc.property(clusters(mostly('up', 'dead')), groupLists, (nodes, groups) => {
       const up = nodes.filter(({ liveness }) => liveness === 'up');
@@ -137,12 +137,12 @@ describe('from any state, the placer', () => {
         met++;
       }
     });
-    fc.assert(property);
+    await fc.assert(property);
     expect(met).toBeGreaterThan(50);
   });
 });
 
-it('places a new group beside full nodes as well as without them, or not at all', () => {
+it('places a new group beside full nodes as well as without them, or not at all', async () => {
   const property = fc.property(clusters(fc.constant('up'), fc.boolean()), placements, (nodes, placement) => {
     fc.pre(judge(placement, nodes, nodes).canBeMet);
     const roomy = nodes.filter(({ isFull }) => isFull !== true);
@@ -152,17 +152,17 @@ it('places a new group beside full nodes as well as without them, or not at all'
       expect(healthJudge(nodes)(group).reason?.includes('Full nodes')).toBe(canBeMet ? undefined : true);
     }
   });
-  fc.assert(property, { numRuns: 50 });
+  await fc.assert(property, { numRuns: 50 });
 });
 
-it('refuses exactly the placements that no set of nodes meets', () => {
+it('refuses exactly the placements that no set of nodes meets', async () => {
   const property = fc.property(clusters(mostly('up', 'dead')), placements, (nodes, placement) => {
     expect(placementProblem(placement, 'room', nodes) === undefined).toBe(judge(placement, nodes, nodes).canBeMet);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-it('gives a new node its share of replicas and leaders within 10 %, and moves no more than that', () => {
+it('gives a new node its share of replicas and leaders within 10 %, and moves no more than that', async () => {
   const property = fc.property(fc.integer({ min: 100, max: 300 }), fc.integer({ min: 3, max: 6 }), (count, old) => {
     const nodes = nodesAt(...Array.from({ length: old + 1 }, () => 'eu'));
     const placed = settle({ nodes: nodes.slice(0, old), groups: newGroups(count) }).groups;
@@ -174,10 +174,10 @@ it('gives a new node its share of replicas and leaders within 10 %, and moves no
     }
     expect(steps.filter(({ type }) => type === 'move').length).toBeLessThanOrEqual((3 * count) / nodes.length);
   });
-  fc.assert(property, { numRuns: 5, examples: [[200, 3]] });
+  await fc.assert(property, { numRuns: 5, examples: [[200, 3]] });
 });
 
-it('gives every node its share of each space and of all groups, also after nodes have joined', () => {
+it('gives every node its share of each space and of all groups, also after nodes have joined', async () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 2, maxLength: 4 });
   const property = fc.property(sizes, fc.integer({ min: 3, max: 5 }), fc.integer({ min: 1, max: 3 }), (counts, old, added) => {
     const all = nodesAt(...Array.from({ length: old + added }, () => 'eu'));
@@ -201,5 +201,5 @@ it('gives every node its share of each space and of all groups, also after nodes
       }
     }
   });
-  fc.assert(property, { numRuns: 10 });
+  await fc.assert(property, { numRuns: 10 });
 });

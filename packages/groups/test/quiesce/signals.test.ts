@@ -8,10 +8,10 @@ const bytes: MessageCodec<Uint8Array> = { protocol: 'bytes', version: 1, encode:
 const codec = withSignals(bytes);
 const awake = codec.encode(new QuiesceSignal('awake'));
 
-test('a signal survives encoding', () => {
+test('a signal survives encoding', async () => {
   const number = fc.maxSafeNat();
   const kind = fc.constantFrom('quiesce', 'quiesced', 'awake');
-  fc.assert(
+  await fc.assert(
     fc.property(kind, number, number, number, number, (what, request, round, owner, index) => {
       const signal = new QuiesceSignal(what, request, { round, owner }, index);
       expect(codec.decode(codec.encode(signal))).toStrictEqual(signal);

@@ -14,7 +14,7 @@ export class Turn {
   private streams: Stream[] = [];
   private isDue = false;
   private isEnding = false;
-  private next: NodeJS.Immediate | undefined;
+  private hasNext = false;
 
   /** Schedules a flush of the connection at the end of the turn. */
   flush(connection: Connection): void {
@@ -53,11 +53,13 @@ export class Turn {
     }
     // Leave the remaining work to the next event loop iteration, so that a long response to a fast client does not starve other
     // sockets.
-    if (this.connections.length > 0 || this.streams.length > 0) this.next ??= setImmediate(this.again);
+    if (this.hasNext || (this.connections.length === 0 && this.streams.length === 0)) return;
+    this.hasNext = true;
+    setImmediate(this.again);
   };
 
   private readonly again = (): void => {
-    this.next = undefined;
+    this.hasNext = false;
     this.end();
   };
 }

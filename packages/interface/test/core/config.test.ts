@@ -22,16 +22,16 @@ function decoded(value: unknown): Config | undefined {
 }
 
 describe('configuration entry', () => {
-  test('survives its encoding, joint or not', () => {
-    fc.assert(
+  test('survives its encoding, joint or not', async () => {
+    await fc.assert(
       fc.property(config, (value) => {
         expect(decodeConfig(encodeConfig(value))).toEqual(value);
       }),
     );
   });
 
-  test('random bytes and random JSON never throw', () => {
-    fc.assert(
+  test('random bytes and random JSON never throw', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array(), fc.json().map(encodeText)), (bytes) => {
         const value = decodeConfig(bytes);
         expect(value === undefined || decodeConfig(encodeConfig(value)) !== undefined).toBe(true);
@@ -45,12 +45,12 @@ describe('configuration entry', () => {
     expect(decoded({ ...genesis, voters: [2 ** 48 - 1] })).toBeDefined();
   });
 
-  test('any field of a wrong type is refused', () => {
+  test('any field of a wrong type is refused', async () => {
     const broken = fc.oneof(
       fc.constantFrom(null, undefined, '1', -1, 0.5, 2 ** 53, true, {}),
       fc.constantFrom([0], [-1], ['1'], [1.5], [null], [{}]),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('id', 'voters', 'learners', 'members', 'next'), broken, (field, value) => {
         const harmless = field === 'next' && value === undefined;
         expect(decoded({ ...genesis, [field]: value }) === undefined).toBe(!harmless);

@@ -38,8 +38,8 @@ const chunkSizes = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxL
 const firstIndex = fc.integer({ min: 1, max: 1000 });
 
 describe('entries', () => {
-  test('every payload is found, whatever chunks the body is cut into', () => {
-    fc.assert(
+  test('every payload is found, whatever chunks the body is cut into', async () => {
+    await fc.assert(
       fc.property(payloadList, chunkSizes, firstIndex, (payloads, chunks, first) => {
         const run = runOf(payloads, chunks, first);
         const found = payloads.map((_, place) => payloadOf(run, first + place));
@@ -50,8 +50,8 @@ describe('entries', () => {
     );
   });
 
-  test('a slice holds exactly its entries, with their checksums', () => {
-    fc.assert(
+  test('a slice holds exactly its entries, with their checksums', async () => {
+    await fc.assert(
       fc.property(payloadList, chunkSizes, firstIndex, fc.nat(), fc.nat(), (payloads, chunks, first, a, b) => {
         const run = runOf(payloads, chunks, first);
         const from = first + Math.min(a % run.count, b % run.count);
@@ -66,8 +66,8 @@ describe('entries', () => {
     );
   });
 
-  test('a slice of a slice is the slice', () => {
-    fc.assert(
+  test('a slice of a slice is the slice', async () => {
+    await fc.assert(
       fc.property(payloadList, chunkSizes, fc.nat(), fc.nat(), fc.nat(), (payloads, chunks, a, b, c) => {
         const run = runOf(payloads, chunks, 1);
         const [low, middle, high] = [a, b, c].map((n) => (n % run.count) + 1).sort((x, y) => x - y) as [number, number, number];
@@ -79,8 +79,8 @@ describe('entries', () => {
     );
   });
 
-  test('as many entries fit as adding them up says, but at least one', () => {
-    fc.assert(
+  test('as many entries fit as adding them up says, but at least one', async () => {
+    await fc.assert(
       fc.property(payloadList, chunkSizes, fc.nat(), fc.nat(40), (payloads, chunks, start, maxBytes) => {
         const run = runOf(payloads, chunks, 5);
         const place = start % run.count;

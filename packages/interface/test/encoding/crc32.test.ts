@@ -12,24 +12,24 @@ describe('CRC-32', () => {
     expect(crc32(new Uint8Array(0), 0)).toBe(0);
   });
 
-  test('is the same function as the one of zlib, with any seed', () => {
-    fc.assert(
+  test('is the same function as the one of zlib, with any seed', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat(0xffffffff), (bytes, seed) => {
         expect(crc32(bytes, seed)).toBe(native(bytes, seed));
       }),
     );
   });
 
-  test('continues where it stopped', () => {
-    fc.assert(
+  test('continues where it stopped', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), fc.uint8Array(), (head, tail) => {
         expect(crc32(tail, crc32(head, 0))).toBe(crc32(Uint8Array.of(...head, ...tail), 0));
       }),
     );
   });
 
-  test('is joined from two parts without their bytes', () => {
-    fc.assert(
+  test('is joined from two parts without their bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), fc.uint8Array(), (head, tail) => {
         expect(joinCrc32(crc32(head, 0), crc32(tail, 0), tail.length)).toBe(crc32(Uint8Array.of(...head, ...tail), 0));
       }),
@@ -41,8 +41,8 @@ describe('CRC-32', () => {
     }
   });
 
-  test('sees every flipped bit', () => {
-    fc.assert(
+  test('sees every flipped bit', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 64 }), fc.nat(), (bytes, at) => {
         const place = at % (bytes.length * 8);
         const flipped = bytes.map((byte, i) => (i === place >>> 3 ? byte ^ (1 << (place & 7)) : byte));

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { decodeText, encodeText } from '../../src/index.ts';
 
 describe('text', () => {
-  test('survives UTF-8, all planes and a leading byte order mark', () => {
-    fc.assert(
+  test('survives UTF-8, all planes and a leading byte order mark', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(decodeText(encodeText(text))).toBe(text);
       }),
@@ -19,8 +19,8 @@ describe('text', () => {
     }
   });
 
-  test('random bytes decode to text of the same bytes, or not at all', () => {
-    fc.assert(
+  test('random bytes decode to text of the same bytes, or not at all', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 12 }), (bytes) => {
         const text = decodeText(bytes);
         const same = text === undefined || [...encodeText(text)].join() === bytes.join();

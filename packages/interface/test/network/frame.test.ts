@@ -12,8 +12,8 @@ function whole(head: Uint8Array, rest: Uint8Array, padding = 0): Uint8Array {
 }
 
 describe('frame', () => {
-  test('what was framed is parsed, wherever in a buffer it lies', () => {
-    fc.assert(
+  test('what was framed is parsed, wherever in a buffer it lies', async () => {
+    await fc.assert(
       fc.property(types, fc.nat(0xffffffff), fc.uint8Array(), fc.uint8Array(), fc.nat(9), (type, group, head, rest, padding) => {
         expect(parseFrame(whole(frameHead(type, group, head), rest, padding))).toEqual({ type, group, head, rest });
       }),
@@ -32,8 +32,8 @@ describe('frame', () => {
     ]);
   });
 
-  test('random bytes never throw', () => {
-    fc.assert(
+  test('random bytes never throw', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         const frame = parseFrame(bytes);
         expect(frame === undefined || frame.head.length + frame.rest.length === bytes.length - 12).toBe(true);

@@ -13,7 +13,7 @@ const problemOf = (check: () => void): unknown => {
 describe('bytes of a caller', () => {
   const moved = new Uint8Array(3);
   structuredClone(moved, { transfer: [moved.buffer] });
-  const resizable = new Uint8Array(Reflect.construct(ArrayBuffer, [2, { maxByteLength: 8 }]) as ArrayBuffer);
+  const resizable = new Uint8Array(new ArrayBuffer(2, { maxByteLength: 8 }));
 
   test.each<[string, unknown, RegExp]>([
     ['a string', 'text', /^command must be a Uint8Array, got a string\. Encode it: new TextEncoder\(\)\.encode\(text\)\.$/u],

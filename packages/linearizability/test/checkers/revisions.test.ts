@@ -182,8 +182,8 @@ describe('a replay by revision', () => {
     expect(problem?.operations).toEqual([history[1]]);
   });
 
-  test('accepts what an atomic store answered, as the search does', () => {
-    fc.assert(
+  test('accepts what an atomic store answered, as the search does', async () => {
+    await fc.assert(
       fc.property(choices(800), (numbers) => {
         const { history, fates } = randomRun(new Choices(numbers), 5);
         expect(replayRevisions(kvRevisions(), history, fates).problems).toEqual([]);
@@ -192,9 +192,9 @@ describe('a replay by revision', () => {
     );
   });
 
-  test('agrees with the definition on small histories, and never accepts what is not linearizable', () => {
+  test('agrees with the definition on small histories, and never accepts what is not linearizable', async () => {
     const verdicts = { ok: 0, violation: 0, unknown: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(choices(80), (numbers) => {
         const { history, fates } = randomRevisionHistory(new Choices(numbers));
         const { verdict } = replayRevisions(kvRevisions(), history, fates);

@@ -106,9 +106,9 @@ function naiveLock(
 }
 
 describe('random histories', () => {
-  test('of two keys with transactions and unknown outcomes: the check agrees with the definition', () => {
+  test('of two keys with transactions and unknown outcomes: the check agrees with the definition', async () => {
     const verdicts = { ok: 0, violation: 0, unknown: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(choices(80), (numbers) => {
         const history = randomKvHistory(new Choices(numbers));
         const { verdict } = checkHistory(kvModel(), history);
@@ -120,9 +120,9 @@ describe('random histories', () => {
     expect(Math.min(verdicts.ok, verdicts.violation), 'both kinds are common').toBeGreaterThan(scaled(400));
   });
 
-  test('of two locks: the check agrees with the definition', () => {
+  test('of two locks: the check agrees with the definition', async () => {
     const verdicts = { ok: 0, violation: 0, unknown: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(choices(60), (numbers) => {
         const choice = new Choices(numbers);
         const history = intervals(choice, 1 + choice.below(6)).map(([call, returned], process) => {
@@ -141,8 +141,8 @@ describe('random histories', () => {
     expect(Math.min(verdicts.ok, verdicts.violation), 'both kinds are common').toBeGreaterThan(scaled(400));
   });
 
-  test('recorded from an atomic store are linearizable, and the order that is returned proves it', () => {
-    fc.assert(
+  test('recorded from an atomic store are linearizable, and the order that is returned proves it', async () => {
+    await fc.assert(
       fc.property(choices(1_200), (numbers) => {
         const report = checkHistory(kvModel(), plain(randomRun(new Choices(numbers), 5).history));
         expect(report.verdict).toBe('ok');
@@ -170,9 +170,9 @@ describe('injected stale reads', () => {
     return choice.below(2) === 0 ? { op: 'get', key } : { op: 'put', key, value: `v${unique++}` };
   };
 
-  test('in recorded histories are found', () => {
+  test('in recorded histories are found', async () => {
     let injected = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(choices(600), fc.nat(), (numbers, which) => {
         const history = plain(randomRun(new Choices(numbers), 4, inputOf).history);
         const stale = staleReads(history);

@@ -85,9 +85,9 @@ describe('a violation among many good operations', () => {
 });
 
 describe('a shrunk history', () => {
-  test('is a violation by the definition, is small, and follows from the whole history', () => {
+  test('is a violation by the definition, is small, and follows from the whole history', async () => {
     let shrunk = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(choices(400), fc.nat(), (numbers, which) => {
         const history = plain(randomRun(new Choices(numbers), 4).history);
         const corrupted = corrupt(history, which);

@@ -52,8 +52,8 @@ function isGenuine(history: History, { cycle }: ListViolation): boolean {
   return cycle.every((one, i) => one.from !== one.to && one.to === cycle[(i + 1) % cycle.length]?.from && holds(history, one));
 }
 
-test('accepts the histories of a correct store, and proves it with an order', () => {
-  fc.assert(
+test('accepts the histories of a correct store, and proves it with an order', async () => {
+  await fc.assert(
     fc.property(numbers, (list) => {
       const history = randomListHistory(new Choices(list), true);
       const { verdict, order } = checkListAppend(history);
@@ -68,16 +68,16 @@ function agreesWithSearch(history: History): boolean {
   return verdict === 'ok' ? isProof(history, order) : violations.every((violation) => isGenuine(history, violation));
 }
 
-test('gives the verdict of the exhaustive search, with or without final reads, and only true dependencies', () => {
-  fc.assert(
+test('gives the verdict of the exhaustive search, with or without final reads, and only true dependencies', async () => {
+  await fc.assert(
     fc.property(numbers, (list) => agreesWithSearch(suspectHistory(new Choices(list)))),
     { numRuns: Math.max(1_000, fc.readConfigureGlobal().numRuns ?? 0) },
   );
 });
 
-test('the generator produces valid histories and every kind of violation', () => {
+test('the generator produces valid histories and every kind of violation', async () => {
   const kinds = new Set<string>();
-  for (const list of fc.sample(numbers, { seed: 1, numRuns: 1_000 })) {
+  for (const list of await fc.sample(numbers, { seed: 1, numRuns: 1_000 })) {
     const history = suspectHistory(new Choices(list));
     const kind = checkListAppend(history).violations[0]?.kind ?? 'ok';
     if (!kinds.has(kind)) expect(agreesWithSearch(history), kind).toBe(true);

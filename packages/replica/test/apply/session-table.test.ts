@@ -1,4 +1,4 @@
-import { array, check, integer, property, record } from 'fast-check';
+import { array, assert, integer, property, record } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeReplicaState, SnapshotDecoder } from '../../src/snapshots/snapshot-format.ts';
 import { sessionLimits, SessionTable } from '../../src/apply/session-table.ts';
@@ -33,8 +33,8 @@ describe('the table of sessions', () => {
     expect(table.check(1, 1, sessionLimits.idleMs + 15)).toBe('expired');
   });
 
-  test('lists sessions by their last use, however often the same one is used in a row', () => {
-    const result = check(
+  test('lists sessions by their last use, however often the same one is used in a row', async () => {
+    await assert(
       property(array(integer({ min: 1, max: 4 })), (uses) => {
         const table = new SessionTable();
         for (let id = 1; id <= 4; id++) table.open(id, 0);
@@ -46,7 +46,6 @@ describe('the table of sessions', () => {
         }
       }),
     );
-    expect(result.errorInstance).toBeNull();
   });
 
   test('keeps no more bytes of results than it may, per session and together', () => {
@@ -65,11 +64,11 @@ describe('the table of sessions', () => {
     expect(table.check(39, 1, 0)).toBe('duplicate');
   });
 
-  test('is the same after a snapshot, whatever happened and however the bytes arrive', () => {
+  test('is the same after a snapshot, whatever happened and however the bytes arrive', async () => {
     const steps = array(
       record({ id: integer({ min: 1, max: 4 }), size: integer({ min: 0, max: 30 }), cut: integer({ min: 1, max: 50 }) }),
     );
-    const result = check(
+    await assert(
       property(steps, (script) => {
         const table = new SessionTable();
         for (let id = 1; id <= 4; id++) table.open(id, id);
@@ -109,7 +108,6 @@ describe('the table of sessions', () => {
       }),
       { numRuns: 50 },
     );
-    expect(result.failed).toBe(false);
   });
 });
 

@@ -1,4 +1,4 @@
-import { array, check, integer, nat, oneof, property, record } from 'fast-check';
+import { array, assert, integer, nat, oneof, property, record } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Waiters, waiterStates } from '../../src/commands/waiters.ts';
 import type { Deliver } from '../../src/commands/waiters.ts';
@@ -20,7 +20,7 @@ function adder(waiters: Waiters, answers: string[]): (deadlineMs: number) => num
 }
 
 describe('commands that wait for an answer', () => {
-  test('agree with a map, through growth, answers in any order and deadlines', () => {
+  test('agree with a map, through growth, answers in any order and deadlines', async () => {
     const steps = array(
       oneof(
         record({ add: integer({ min: 1, max: 400 }), in: nat(50) }),
@@ -29,7 +29,7 @@ describe('commands that wait for an answer', () => {
       ),
       { maxLength: 40 },
     );
-    const result = check(
+    await assert(
       property(steps, (script) => {
         const answers: string[] = [];
         const waiters = new Waiters(4096, deliver);
@@ -63,7 +63,6 @@ describe('commands that wait for an answer', () => {
       }),
       { numRuns: 60 },
     );
-    expect(result.failed).toBe(false);
   });
 
   test('one that is never answered does not hold up the ring, and still gets its deadline', () => {

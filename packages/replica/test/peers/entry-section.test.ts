@@ -1,6 +1,6 @@
 import { crc32, packPayloads, placeEntries } from '@quorate/interface';
 import type { EntryBatch } from '@quorate/interface';
-import { check, property, array, uint8Array, record, integer, constantFrom, nat } from 'fast-check';
+import { assert, property, array, uint8Array, record, integer, constantFrom, nat } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeEntries, encodeEntries } from '../../src/peers/entry-section.ts';
 
@@ -34,13 +34,12 @@ function plain({ first, count, epoch, kind, body, ends, checksums }: EntryBatch)
 }
 
 describe('entries behind a head', () => {
-  test('come back as they were', () => {
-    const result = check(
+  test('come back as they were', async () => {
+    await assert(
       property(batches, (entries) => {
         expect(decodeEntries(encode(entries))?.map(plain)).toEqual(entries.map(plain));
       }),
     );
-    expect(result.failed).toBe(false);
   });
 
   test('share the payloads of their batch', () => {
@@ -56,8 +55,8 @@ describe('entries behind a head', () => {
     expect(chunks[1]).toBe(payload);
   });
 
-  test('cut short, made longer or changed anywhere never throw, and cut ones are refused', () => {
-    const result = check(
+  test('cut short, made longer or changed anywhere never throw, and cut ones are refused', async () => {
+    await assert(
       property(batches, nat(), nat(255), (entries, place, value) => {
         const bytes = encode(entries);
         if (bytes.length === 0) return;
@@ -69,7 +68,6 @@ describe('entries behind a head', () => {
       }),
       { numRuns: 300 },
     );
-    expect(result.failed).toBe(false);
   });
 
   test('whose payloads would begin behind their ends are refused', () => {

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { Lane } from '@quorate/interface';
-import { array, check, constantFrom, nat, oneof, property, record } from 'fast-check';
+import { array, assert, constantFrom, nat, oneof, property, record } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Outbox } from '../../src/peers/outbox.ts';
 
@@ -74,10 +74,10 @@ describe('the gates of sends', () => {
     expect(overflows).toEqual([1]);
   });
 
-  test('agrees with one list per lane that is looked through from the front', () => {
+  test('agrees with one list per lane that is looked through from the front', async () => {
     const send = record({ link: nat(2), lane: constantFrom<Lane>('log', 'control', 'bulk'), gate: nat(6) });
     const steps = array(oneof(send, record({ durable: nat(6) })), { maxLength: 60 });
-    const result = check(
+    await assert(
       property(steps, (script) => {
         const { sent, outbox } = collect(1e9);
         const naive = new Map<string, { gate: number; text: string }[]>();
@@ -101,6 +101,5 @@ describe('the gates of sends', () => {
         });
       }),
     );
-    expect(result.failed).toBe(false);
   });
 });

@@ -12,8 +12,8 @@ export function resolve(name, context, next) {
 // The test needs its own process, because Node caches an import that has succeeded.
 test('reports a transport whose package is not installed, and still loads the others', () => {
   const program = `
-    import { registerHooks } from ${JSON.stringify(new URL('../../../../tooling/vitest/register-hooks.mjs', import.meta.url))};
-    await registerHooks(${JSON.stringify(`data:text/javascript,${encodeURIComponent(missingOnce)}`)});
+    import { registerHooks } from 'node:module';
+    registerHooks(await import(${JSON.stringify(`data:text/javascript,${encodeURIComponent(missingOnce)}`)}));
     const { loadTransport } = await import(${JSON.stringify(new URL('../../dist/service/index.js', import.meta.url))});
     for (const name of ['zeromq', 'tcp', 'zeromq']) {
       const { code, exit, text, delivery } = await loadTransport(name, { listen: [], maxFrameBytes: 4194304 });

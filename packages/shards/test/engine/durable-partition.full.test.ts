@@ -35,7 +35,7 @@ function restore(partition: TestPartition, bytes: Uint8Array, between: () => voi
   return sink;
 }
 
-test('a partition on disk answers like one in memory, whenever batches end or the process crashes', () => {
+test('a partition on disk answers like one in memory, whenever batches end or the process crashes', async () => {
   const bounds = fc.record({ start: key, end: fc.oneof(key, fc.constant(endOfKeys)), maxEntries: fc.constantFrom(2, 100) });
   const property = fc.property(fc.array(fc.tuple(action, bounds), { maxLength: 40, size: 'max' }), (actions) => {
     let node = new TestStore();
@@ -78,7 +78,7 @@ test('a partition on disk answers like one in memory, whenever batches end or th
     expect(prefixesIn(node).filter((name) => /^[gr]/u.test(name)).length).toBe(Math.min(1, memory.machine.state.records.size));
     expect([node.store.overlayBytes, node.failures]).toEqual([0, []]);
   });
-  fc.assert(property, { numRuns: 25 });
+  await fc.assert(property, { numRuns: 25 });
 });
 
 function filled(node: TestStore, name = 'r1', count = 50) {

@@ -183,13 +183,13 @@ describe('a power loss', () => {
     expect(seen).toEqual(new Set(['a', '', 'a,d/b', 'd/b']));
   });
 
-  it('never loses synced data, for any sequence of writes, truncations and syncs', () => {
+  it('never loses synced data, for any sequence of writes, truncations and syncs', async () => {
     const step = oneof(
       record({ kind: constant('write' as const), at: nat(5_000), count: integer({ min: 1, max: 3_000 }) }),
       record({ kind: constant('truncate' as const), at: nat(5_000), count: constant(0) }),
       record({ kind: constant('sync' as const), at: constant(0), count: constant(0) }),
     );
-    assert(
+    await assert(
       property(integer({ min: 1, max: 1_000_000 }), array(step, { maxLength: 12 }), (seed, steps) => {
         const on = machine(seed);
         const disk = on.boot();

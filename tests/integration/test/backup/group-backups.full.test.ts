@@ -123,8 +123,8 @@ test('importing the server package does not load the groups package', () => {
     if (url.includes('/groups/')) throw new Error('loaded ' + url);
     return next(url, context);
   }`;
-  const program = `import { registerHooks } from '../../../../tooling/vitest/register-hooks.mjs';
-    await registerHooks(${JSON.stringify(`data:text/javascript,${encodeURIComponent(hooks)}`)});
+  const program = `import { registerHooks } from 'node:module';
+    registerHooks(await import(${JSON.stringify(`data:text/javascript,${encodeURIComponent(hooks)}`)}));
     const { openNode } = await import('@quorate/server');
     await openNode({}).catch((error) => console.log(error.message));`;
   const cwd = new URL('.', import.meta.url);

@@ -7,8 +7,6 @@ const services = 'tests/support/processes/bench';
 export interface TinyRun {
   readonly args?: string;
   readonly nodeFlags?: readonly string[];
-  /** Default: the running Node. */
-  readonly node?: () => string | Promise<string>;
   readonly rival?: () => Promise<string>;
 }
 
@@ -23,7 +21,6 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
     args: '--rounds 1 --seconds 0.05 --warm-up 100',
   },
   'apps/table/bench/engine.bench.mjs': {
-    node: software.nodeForRocksdb,
     args: '--megabytes 50 --rounds 1 --seconds 0.2 --checkpoints 1',
   },
   'packages/failure-detector/bench/trade-off.bench.mjs': { args: '--interval 1000' },

@@ -4,7 +4,6 @@ import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { scratch } from '../../../../apps/table/test/server/client.ts';
-import { software } from '../../../../tooling/interop/software.mjs';
 import { root } from '../../../../tooling/setup/repository.mjs';
 import { eventually, planned, small } from '../contract/cells.ts';
 import { table } from '../contract/subjects/table.ts';
@@ -14,8 +13,8 @@ test("the Dockerfile's steps install a table service that runs on RocksDB", { ti
   const [source, prefix] = [join(image, 'source'), join(image, 'opt/quorate')];
   const text = readFileSync(join(root, 'deploy/Dockerfile'), 'utf8').replaceAll('\\\n', '');
   const [, major, buildStage = ''] = /^FROM node:(\d+)\S* AS build$(.*?)^FROM/msu.exec(text) ?? [];
-  const node = await software.node24();
-  expect(major).toBe('24');
+  const node = process.execPath;
+  expect(major).toBe('26');
   const path = [join(prefix, 'bin'), dirname(node), process.env['PATH']].join(delimiter);
 
   for (const file of execFileSync('git', ['ls-files'], { cwd: root, encoding: 'utf8' }).trim().split('\n'))

@@ -13,8 +13,7 @@ test('on Node 20, --engine rocksdb says what it needs, and creates nothing', asy
 });
 
 test('the quota follows the engine unless it is given, and a node cannot return to memory', async () => {
-  const node = await software.nodeForRocksdb();
-  const { first } = await started({ subject: table, protocol: 'zab' }, { node });
+  const { first } = await started({ subject: table, protocol: 'zab' });
   const quota = async () => Number(/^quorate_node_quota_bytes (\S+)$/mu.exec(await text(first, 'GET /metrics'))?.[1]);
   await table.write(first, small('a'));
   expect(await quota()).toBe(2 * 2 ** 30);

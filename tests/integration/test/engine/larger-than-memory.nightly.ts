@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LargeTable, type LaunchedMember } from '@quorate/processes';
 import { expect, test, vi } from 'vitest';
-import { software } from '../../../../tooling/interop/software.mjs';
 import { json, runNode } from '../contract/calls.ts';
 import { planned } from '../contract/cells.ts';
 import { table } from '../contract/subjects/table.ts';
@@ -13,8 +12,7 @@ const heapFlag = '--max-old-space-size=256';
 const patience = { timeout: 1_800_000, interval: 500 };
 
 async function start(protocol: string, size: number) {
-  const node = await software.nodeForRocksdb();
-  const started = await planned({ subject: table, protocol }, { size, node, nodeFlags: [heapFlag], flags: ['--engine=rocksdb'] });
+  const started = await planned({ subject: table, protocol }, { size, nodeFlags: [heapFlag], flags: ['--engine=rocksdb'] });
   await started.cluster.serve();
   return started;
 }

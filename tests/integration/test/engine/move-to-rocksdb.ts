@@ -1,6 +1,5 @@
 import { LargeTable, type LaunchedMember } from '@quorate/processes';
 import { expect } from 'vitest';
-import { software } from '../../../../tooling/interop/software.mjs';
 import { eventually, planned } from '../contract/cells.ts';
 import { table } from '../contract/subjects/table.ts';
 import { json } from '../contract/calls.ts';
@@ -9,7 +8,7 @@ import { json } from '../contract/calls.ts';
 export async function moveToRocksdb(protocol: string, program: string): Promise<void> {
   const flags = ['--partition-bytes=131072', '--snapshot-count=100'];
   const { cluster, first } = await planned({ subject: table, protocol }, { size: 3, flags });
-  const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
+  const onRocksdb = { flags: ['--engine=rocksdb'] };
   await cluster.serve({ program });
   const items = new LargeTable(600);
   await items.create(first.url);

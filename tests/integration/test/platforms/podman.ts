@@ -62,13 +62,13 @@ export class Podman {
   async importBase(): Promise<void> {
     const base = join(this.#folder, 'base');
     await this.#withOwnMounts('debootstrap', '--variant=minbase', 'bookworm', base);
-    await this.#install(join(base, 'opt/node'), 'nodejs=24.16.0', '--relocate-prefix=/opt/node');
+    await this.#install(join(base, 'opt/node'), 'nodejs=26.10.0', '--relocate-prefix=/opt/node');
     // The build reaches npm's registry as this machine does, which may be through a proxy with a CA of its own.
     cpSync(caBundle, join(base, caBundle));
     await this.#run('tar', '-cf', `${base}.tar`, '-C', base, '.');
     const variables = ['PATH=/opt/node/bin:/usr/sbin:/usr/bin', `NODE_EXTRA_CA_CERTS=${caBundle}`];
     const changes = variables.map((variable) => `--change=ENV ${variable}`);
-    await this.#withOwnMounts('podman', 'import', ...changes, `${base}.tar`, 'docker.io/library/node:24-bookworm-slim');
+    await this.#withOwnMounts('podman', 'import', ...changes, `${base}.tar`, 'docker.io/library/node:26-bookworm-slim');
   }
 
   /** Builds `deploy/Dockerfile`. The build uses this machine's network, because it installs packages. */

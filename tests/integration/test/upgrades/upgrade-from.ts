@@ -3,7 +3,6 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { LaunchedMember, LaunchOptions } from '@quorate/processes';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { software } from '../../../../tooling/interop/software.mjs';
 import { runNode } from '../contract/calls.ts';
 import { eventually, planned, small, type Cell } from '../contract/cells.ts';
 import { embeddedNode } from '../contract/subjects/embedded.ts';
@@ -61,7 +60,7 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
     test.runIf(isInTier(newestRelease) && !withoutRocksdb.has(release))(
       'its tables on RocksDB keep every write in an upgrade with a rollback',
       async () => {
-        const onRocksdb = { node: await software.nodeForRocksdb(), flags: ['--engine=rocksdb'] };
+        const onRocksdb = { flags: ['--engine=rocksdb'] };
         await upgradeWithRollback({ subject: table, protocol: 'raft' }, inRelease(table.launch.program), onRocksdb);
       },
     );
@@ -109,9 +108,9 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
   });
 }
 
-async function upgradeWithRollback(cell: Cell, program: string, { node, flags = [] }: LaunchOptions = {}): Promise<void> {
+async function upgradeWithRollback(cell: Cell, program: string, { flags = [] }: LaunchOptions = {}): Promise<void> {
   const { subject } = cell;
-  const { cluster } = await planned(cell, { size: 3, node, flags: ['--snapshot-count=10', ...flags] });
+  const { cluster } = await planned(cell, { size: 3, flags: ['--snapshot-count=10', ...flags] });
   const old = { program };
   const [n1, n2, n3] = cluster.members;
   await cluster.serve(old);

@@ -86,7 +86,7 @@ describe.skipIf(lacksNamespaces || lacksSshd /* needs unshare, ip and OpenSSH */
     appendFileSync(file('other/dist/systems/no-failover.js'), '\n;');
     writeFileSync(file('bench.mjs'), 'export default { systems: { raft: {} } };');
     for (const [entry, pattern] of [
-      [{ node: file('old-node') }, /has Node 20\.9\.0, but needs 20\.19/u],
+      [{ node: file('old-node') }, /has Node 20\.9\.0, but needs 26/u],
       [{ node: 'absent' }, /absent: .*not found/u],
       [{ bench: file('other') }, /its build is \w+, but this one is/u],
       [{ config: file('old-node') }, /its config differs/u],

@@ -38,10 +38,9 @@ type TableSoftware = 'awsSdk' | 'electroDb' | 'dynamoose' | 'dynalite' | 'boto3'
 interface Plan {
   readonly protocols: readonly string[];
   readonly quick: boolean;
-  readonly paths: Readonly<Record<Software | LockSoftware | HealthSoftware | TableSoftware, string>> & {
-    /** Set if the table service runs on RocksDB. */
-    readonly nodeForRocksdb?: string;
-  };
+  readonly paths: Readonly<Record<Software | LockSoftware | HealthSoftware | TableSoftware, string>>;
+  /** The engine of the table service, unless it is the default. */
+  readonly engine?: string;
   /** The user to run PostgreSQL as. Empty if it can run as the user of this process. */
   readonly databaseUser: { readonly uid?: number; readonly gid?: number };
 }
@@ -50,7 +49,7 @@ const given = process.env['INTEROP_PLAN'];
 if (given === undefined) throw new Error('these tests are started by "npm run test:interop"');
 
 /** What `npm run test:interop` has chosen and installed. */
-export const { protocols, quick, paths, databaseUser } = JSON.parse(given) as Plan;
+export const { protocols, quick, paths, databaseUser, engine } = JSON.parse(given) as Plan;
 
 export const program = fileURLToPath(new URL('../../../../apps/kv/bin/quorate-kv.mjs', import.meta.url));
 

@@ -1,5 +1,5 @@
 import { PutRequest, RangeRequest, RangeResponse } from '@quorate/codec-protobuf/etcd';
-import { createServer as createHttp2Server } from 'node:http2';
+import { createServer as createHttp2Server, type ServerHttp2Stream } from 'node:http2';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { authorityFilter } from '../../../src/grpc/node-http2/authority-filter.ts';
@@ -99,7 +99,7 @@ describe.each(http2Servers)('the %s server serves a client whose :authority is',
 test('a filtered connection decodes to what was encoded, through evictions', async () => {
   const seen: string[] = [];
   const http2 = createHttp2Server();
-  http2.on('stream', (stream, headers) => {
+  http2.on('stream', (stream: ServerHttp2Stream, headers) => {
     seen.push(`${headers[':authority']} ${headers[':path']} ${String(headers['grpc-timeout'])} ${headers['content-type']}`);
     stream.respond({ ':status': 200 }, { endStream: true });
   });
@@ -130,7 +130,7 @@ test('a filtered connection applies backpressure in both directions', async () =
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const slow = connect((server.address() as AddressInfo).port, '127.0.0.1');
   const received: Buffer[] = [];
-  slow.on('data', (chunk) => received.push(chunk));
+  slow.on('data', (chunk: Buffer) => received.push(chunk));
   slow.pause();
   slow.write(sent);
   await expect.poll(() => [echo?.writableNeedDrain, inner.map((socket) => socket.isPaused())]).toEqual([true, [true]]);

@@ -17,9 +17,9 @@ function revisionsOf(histories: KeyHistories, key: number): number[] {
 
 test.each([1, 2 ** 30 - 40, 2 ** 32 - 40, 2 ** 52])(
   'histories match plain lists while rows are reused, from revision %i',
-  (first) => {
+  async (first) => {
     const round = fc.record({ position: fc.nat(2), added: fc.integer({ min: 1, max: 70 }), kept: fc.nat(40), gap: fc.nat(2) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(round, { maxLength: 12 }), (rounds) => {
         const histories = new KeyHistories();
         const keys = [0, 1, 2].map(() => ({ id: noRow, list: [] as { revision: number; sub: number }[] }));

@@ -2,11 +2,11 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KeyProbe } from '../../../src/store/mvcc/key-probe.ts';
 
-test('compares as Buffer does, wherever two keys differ and whatever was loaded before', () => {
+test('compares as Buffer does, wherever two keys differ and whatever was loaded before', async () => {
   const probe = new KeyProbe();
   const end = fc.uint8Array({ maxLength: 10, min: 127, max: 128 });
   const shared = fc.oneof(fc.nat(40), fc.constant(1500));
-  fc.assert(
+  await fc.assert(
     fc.property(shared, end, end, (sharedBytes, one, other) => {
       const [key, stored] = [one, other].map((bytes) => Buffer.concat([Buffer.alloc(sharedBytes, 7), bytes])) as [Buffer, Buffer];
       const record = new DataView(Uint8Array.of(1, 2, 3, ...stored, 255).buffer);

@@ -108,12 +108,12 @@ function branchKey(fill: string, { position, byte }: { position: number; byte: s
 }
 
 describe('the tree of keys', () => {
-  test('finds keys of any length, with much or nothing in common', () => {
+  test('finds keys of any length, with much or nothing in common', async () => {
     const part = fc.constantFrom('', 'k', 'kk', 'kkkkkkkkkkkkkkkkkkkkkkkk', 'a', 'z', '\0', '\u{7f}');
     const anyKey = fc
       .tuple(part, part, fc.uint8Array({ maxLength: 3 }))
       .map(([a, b, end]) => Buffer.concat([Buffer.from(a + b), end]));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyKey, { maxLength: 400, size: 'max' }), anyKey, anyKey, (keys, start, end) => {
         const tree = new KeyTree(histories);
         for (const key of keys) add(tree, key);
@@ -130,10 +130,10 @@ describe('the tree of keys', () => {
     );
   });
 
-  test('orders and counts groups of keys with long common prefixes, as they are added and removed', () => {
+  test('orders and counts groups of keys with long common prefixes, as they are added and removed', async () => {
     const stem = fc.constantFrom('', 'k', 'k'.repeat(9), 'k'.repeat(40), `${'k'.repeat(20)}a`, '\0'.repeat(9), 'z'.repeat(1100));
     const family = fc.record({ round, stem, digits: fc.constantFrom(0, 5, 14), tail: fc.constantFrom('', '\0', '/end') });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(family, { minLength: 2, maxLength: 5 }), fc.nat(), (families, pick) => {
         const tree = new KeyTree(histories);
         const set = new Set<string>();
@@ -177,7 +177,7 @@ describe('the tree of keys', () => {
 
   // A search skips the bytes that the keys of a node share. It can only go wrong at keys that leave the stem within those bytes, too deep
   // for the heads to notice.
-  test.each(['\0', 'k', '\xff'])('places keys that branch off a long stem of %j at any depth', (fill) => {
+  test.each(['\0', 'k', '\xff'])('places keys that branch off a long stem of %j at any depth', async (fill) => {
     const branch = fc.record({ position: fc.nat(31), byte: fc.constantFrom('\0', 'a', 'z', '\xff') });
     const family = fc.record({
       branch: fc.oneof(branch, fc.constant({ position: 0, byte: fill })),
@@ -188,7 +188,7 @@ describe('the tree of keys', () => {
     });
     const stems = Array.from({ length: 34 }, (_, length) => fill.repeat(length));
     const absent = [...stems, ...stems.flatMap((stem) => ['\0', 'b', 'y', '\xff'].map((byte) => stem + byte))];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(family, { minLength: 4, maxLength: 8 }),
         fc.subarray(stems.slice(1), { maxLength: 2 }),
@@ -219,8 +219,8 @@ describe('the tree of keys', () => {
     );
   });
 
-  test('has the same keys and order as a sorted set', () => {
-    fc.assert(
+  test('has the same keys and order as a sorted set', async () => {
+    await fc.assert(
       fc.property(fc.array(round, { minLength: 1, maxLength: 6 }), fc.integer({ min: 0, max: 12_000 }), (rounds, pivot) => {
         const tree = new KeyTree(histories);
         const set = new Set<number>();

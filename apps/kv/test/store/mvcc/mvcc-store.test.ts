@@ -16,13 +16,13 @@ function textOf(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('latin1');
 }
 
-test('keys survive the reuse of command buffers, the compaction of versions and the moves of their records', () => {
+test('keys survive the reuse of command buffers, the compaction of versions and the moves of their records', async () => {
   const step = fc.record({
     key: fc.nat(keys - 1),
     what: fc.constantFrom('put', 'put', 'put', 'delete', 'compact'),
     valueBytes: fc.constantFrom(0, 10, 3000, 9000),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 250, size: 'max' }), (steps) => {
       const store = new MvccStore();
       const command = new Uint8Array(310);

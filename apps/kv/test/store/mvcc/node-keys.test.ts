@@ -45,8 +45,8 @@ const anyStep = fc.record({
   pick: fc.nat(),
 });
 
-test('a node finds the positions of keys, whatever prefix its insertions and splits have produced', () => {
-  fc.assert(
+test('a node finds the positions of keys, whatever prefix its insertions and splits have produced', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom('\0', 'k', '\xff'), fc.array(anyStep, { minLength: 30, maxLength: 40 }), (fill, steps) => {
       let row = new NodeKeys<StoredKey>((each) => each);
       let sorted: string[] = [];

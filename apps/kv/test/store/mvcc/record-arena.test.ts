@@ -25,10 +25,10 @@ function thinned(histories: KeyHistories, count: number): Version[] {
 
 test.each([0, 100])(
   'records keep their bytes whatever is dropped around them and wherever they are moved, beside %i MiB',
-  (mebibytes) => {
+  async (mebibytes) => {
     const size = fc.oneof(fc.nat(200), fc.nat(3000), fc.constantFrom(0, 16_000, 20_000));
     const step = fc.record({ size, drops: fc.array(fc.nat(), { maxLength: 2 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
         const histories = new KeyHistories();
         histories.arena.memory.keep(mebibytes * 2 ** 20);

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { noRow, Rows } from '../../../src/store/mvcc/rows.ts';
 
-test('rows keep their fields across many pages, none is allocated twice, and free ones are reused', () => {
+test('rows keep their fields across many pages, none is allocated twice, and free ones are reused', async () => {
   const round = fc.record({ taken: fc.constantFrom(1, 31, 700, 20_000), everyNth: fc.constantFrom(1, 2, 33, 500) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(round, { minLength: 3, maxLength: 6 }), (rounds) => {
       const rows = new Rows(3);
       let kept: number[] = [];

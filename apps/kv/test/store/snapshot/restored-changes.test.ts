@@ -10,14 +10,14 @@ function expectLogOrder(all: readonly { revision: number; sub: number }[]): void
   expect(new Set(found).size).toBe(all.length);
 }
 
-test('changes added in key order come out in revision order, even with gaps and duplicate numbers', () => {
+test('changes added in key order come out in revision order, even with gaps and duplicate numbers', async () => {
   const change = fc.record({ revision: fc.integer({ min: 8, max: 30 }), sub: fc.integer({ min: 0, max: 9 }) });
-  fc.assert(fc.property(fc.array(change, { maxLength: 60, size: 'max' }), expectLogOrder));
+  await fc.assert(fc.property(fc.array(change, { maxLength: 60, size: 'max' }), expectLogOrder));
 });
 
-test.each([1, 5])('revisions with %i changes each and no gaps come out in order', (subs) => {
+test.each([1, 5])('revisions with %i changes each and no gaps come out in order', async (subs) => {
   const all = Array.from({ length: 40 * subs }, (_, i) => ({ revision: 8 + Math.floor(i / subs), sub: i % subs }));
-  fc.assert(fc.property(fc.shuffledSubarray(all, { minLength: all.length }), expectLogOrder), { numRuns: 10 });
+  await fc.assert(fc.property(fc.shuffledSubarray(all, { minLength: all.length }), expectLogOrder), { numRuns: 10 });
 });
 
 test('an out-of-range revision is rejected without allocating memory for it', () => {

@@ -166,23 +166,26 @@ test('revisions above 32 bits survive a snapshot', () => {
   expect(store.put(put)).toMatchObject({ previous: { create: 2 ** 40 + 1, mod: 2 ** 40 + 2, value: '1' } });
 });
 
-test.each([1, 2])('no input makes a command or query of version %i throw, and a rejected one changes nothing', (version) => {
-  const store = new StoreDriver(undefined, version);
-  fill(store, 0, 20);
-  let hash = store.machine.stateHash();
-  const methods = fc.constantFrom(...Object.values(Method), 0, 99);
-  fc.assert(
-    fc.property(methods, fc.uint8Array({ maxLength: 40 }), (method, bytes) => {
-      expect(store.machine.query(Uint8Array.from([method, ...bytes])).length).toBeGreaterThanOrEqual(replyHeadBytes);
-      expect(store.machine.stateHash()).toBe(hash);
-      const accepted = replyStatus(store.apply(method as Method, bytes)) === Status.ok;
-      const after = store.machine.stateHash();
-      expect(accepted || after === hash).toBe(true);
-      hash = after;
-    }),
-    { numRuns: scaled(1500) },
-  );
-});
+test.each([1, 2])(
+  'no input makes a command or query of version %i throw, and a rejected one changes nothing',
+  async (version) => {
+    const store = new StoreDriver(undefined, version);
+    fill(store, 0, 20);
+    let hash = store.machine.stateHash();
+    const methods = fc.constantFrom(...Object.values(Method), 0, 99);
+    await fc.assert(
+      fc.property(methods, fc.uint8Array({ maxLength: 40 }), (method, bytes) => {
+        expect(store.machine.query(Uint8Array.from([method, ...bytes])).length).toBeGreaterThanOrEqual(replyHeadBytes);
+        expect(store.machine.stateHash()).toBe(hash);
+        const accepted = replyStatus(store.apply(method as Method, bytes)) === Status.ok;
+        const after = store.machine.stateHash();
+        expect(accepted || after === hash).toBe(true);
+        hash = after;
+      }),
+      { numRuns: scaled(1500) },
+    );
+  },
+);
 
 test.each([
   ['its keys are out of order', [2, 1, 98, 3, 2, 0, 2, 1, 0, 2, 1, 97, 3, 3, 0, 3, 1, 0, 0, 2]],

@@ -68,7 +68,8 @@ const recipes: Example = {
         await persist(trial, async () => unlessFailed((await any()).payOnce(token).then(() => true)));
     };
     const audit = async (): Promise<void> => {
-      const [total] = await Promise.all([unlessFailed((await any()).total()), pay()]);
+      const node = await any();
+      const [total] = await Promise.all([unlessFailed(node.total()), pay()]);
       expect(total ?? 10_000, 'a snapshot shows one moment').toBe(10_000);
     };
     await trial.underFaults([audit, async () => sweep(trial, await any())], pay);

@@ -3,7 +3,7 @@ import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startTableCluster, type TableCluster } from '@quorate/processes';
 import { afterAll, afterEach, beforeAll, expect, vi } from 'vitest';
-import { paths } from '../matrix.ts';
+import { engine } from '../matrix.ts';
 
 /** A dummy key, which only the nodes of these tests know. */
 export const credentials = { accessKeyId: 'interop', secretAccessKey: 'not-a-secret' };
@@ -36,8 +36,7 @@ export function useTableNodes(protocol: string, { signed = true } = {}): TableNo
     const keysFile = join(home, 'access-keys');
     writeFileSync(keysFile, `${credentials.accessKeyId} ${credentials.secretAccessKey}\n`, { mode: 0o600 });
     const flags = ['--partition-bytes', String(partitionBytes), ...(signed ? ['--access-keys-file', keysFile] : [])];
-    const node = paths.nodeForRocksdb;
-    cluster = await startTableCluster({ protocol, node, flags: node === undefined ? flags : [...flags, '--engine=rocksdb'] });
+    cluster = await startTableCluster({ protocol, flags: engine === undefined ? flags : [...flags, `--engine=${engine}`] });
   });
   // Unlike a function that `beforeAll` returns, this also runs when a later `beforeAll` fails.
   afterAll(async () => {

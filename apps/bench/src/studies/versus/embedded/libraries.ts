@@ -31,7 +31,7 @@ export function quorateLibrary(protocol: string): Library {
 
 /** Builds the program for hashicorp/raft and Dragonboat. */
 export async function buildPeers(run: Pick<BenchRun, 'directory' | 'children'>): Promise<readonly Library[]> {
-  const program = await buildGo(run, 'peers', '1.25');
+  const program = await buildGo(run, 'peers', '1.27');
   return [
     {
       name: 'hashicorp/raft',

@@ -29,7 +29,7 @@ export const floorSide = 'sync + round trip';
 export const checkPerfSides = { quorate: 'Quorate, check perf', etcd: 'etcd, check perf' } as const;
 
 /** The oldest Go that builds etcd's official client. */
-export const officialGoVersion = '1.26';
+export const officialGoVersion = '1.27';
 
 interface OfficialLoad {
   readonly text: string;
