@@ -1785,13 +1785,13 @@ importers:
       rolldown:
         specifier: 'catalog:'
         version: 1.6.0
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@types/node@26.6.13)(@vitest/coverage-v8@5.1.2)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@types/node@26.6.13)(@vitest/coverage-v8@5.1.2)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
 
   tooling/pack-check:
     dependencies:

@@ -1,4 +1,4 @@
-// quorate-table on RocksDB. It needs Node 24, and for `size` three times --megabytes of free disk space.
+// quorate-table on RocksDB. For `size` it needs three times --megabytes of free disk space.
 //   size         one node's resident memory against its data, and its restart after SIGKILL against that of a node with a tenth of the data
 //   put          PutItem on cached data at three nodes, on RocksDB and in memory, in interleaved rounds with 64 calls in flight
 //   checkpoints  how long a checkpoint blocks the event loop of one node, while 64 calls in flight add small items

@@ -14,7 +14,7 @@ export const engineFlag: FlagDefinition = {
   kind: 'choice',
   choices: ['memory', 'rocksdb'],
   default: 'memory',
-  help: 'where this node keeps its partitions; rocksdb needs Node 22.18, and a node cannot return from it to memory',
+  help: 'where this node keeps its partitions; a node cannot return from rocksdb to memory',
 };
 
 export const tableFlags: readonly FlagDefinition[] = [
