@@ -2,7 +2,7 @@ import { resolveShardNodeOptions, startShardNode } from '../../packages/shards/s
 import type { PartitionState } from '../../packages/shards/src/partition/partition-state.ts';
 
 /** The option `start` of a `TestCluster` whose nodes have spaces. */
-export const start = (given: object) => startShardNode(resolveShardNodeOptions(given));
+export const start = (given: object): ReturnType<typeof startShardNode> => startShardNode(resolveShardNodeOptions(given));
 
 type Cluster = { readonly running: ReadonlyMap<string, Awaited<ReturnType<typeof start>>> };
 

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { raft } from '@quorate/raft';
-import { openNode } from '@quorate/server';
+import { openNode, type Machines } from '@quorate/server';
 import { freePorts } from '../../../apps/bench/src/systems/processes/free-ports.ts';
 import { rocksdb } from '../src/index.ts';
 
@@ -19,7 +19,11 @@ export async function membersOf(...names: string[]): Promise<Record<string, stri
 }
 
 /** Opens the node n1 on RocksDB, unless `options` say otherwise. */
-export function open(directory: string, members: Record<string, string>, options: object = {}) {
+export function open(
+  directory: string,
+  members: Record<string, string>,
+  options: object = {},
+): ReturnType<typeof openNode<Machines, never, typeof records>> {
   return openNode({ name: 'n1', members, directory, records, core: raft(timing), engine: rocksdb(), onEvent() {}, ...options });
 }
 
