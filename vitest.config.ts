@@ -68,7 +68,7 @@ export default defineConfig(({ mode }) => {
       coverage: {
         // In the root, only files that a test has loaded are listed, because compiling all others takes minutes.
         ...(here !== undefined && { include: ['src/**/*.ts'] }),
-        exclude: ['**/src/generated/**', '*/*/{test,dist}/**', 'tests/support/*.ts', 'tooling/{setup,vitest}/**'],
+        exclude: ['**/src/generated/**', '**/{test,dist}/**', 'tests/support/*.ts', 'tooling/{setup,vitest}/**'],
       },
       maxWorkers: Math.max(2, availableParallelism() - 1),
       teardownTimeout: 20_000,

@@ -26,7 +26,7 @@ export function runTests(folder, { tests, mutated, limitMs }) {
 }
 
 /**
- * Runs Vitest and returns its verdict. The limit begins again whenever `progress` returns a new value.
+ * Runs Vitest and returns its verdict, for which the configuration must print the JSON report. The limit begins again whenever `progress` returns a new value.
  *
  * @param {readonly string[]} args
  * @param {{ cwd: string, env: NodeJS.ProcessEnv, limitMs: number, progress?: () => number }} options
@@ -34,7 +34,7 @@ export function runTests(folder, { tests, mutated, limitMs }) {
 export function runVitest(args, { cwd, env, limitMs, progress = () => 0 }) {
   return new Promise((resolve) => {
     // The run gets its own process group, so that hanging workers and the tests' child processes are killed with it.
-    const child = spawn(process.execPath, [vitest, 'run', '--reporter=json', ...args], {
+    const child = spawn(process.execPath, [vitest, 'run', ...args], {
       cwd,
       env: { ...process.env, CI: 'true', NO_COLOR: '1', FORCE_COLOR: '0', ...env },
       stdio: ['ignore', 'pipe', 'pipe'],

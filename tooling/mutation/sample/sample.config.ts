@@ -21,8 +21,7 @@ export default defineConfig(({ mode }) => {
       setupFiles: ['tooling/mutation/sample/track-tests.ts'],
       sequence: { sequencer: PlannedOrder },
       cache: false,
-      // These tests need a newer Node than the one that may run here.
-      exclude: ['packages/engine-rocksdb/**/*.full.test.ts'],
+      reporters: [['json', { stdout: true }]],
     },
   });
 });

@@ -10,6 +10,8 @@ for (const name of subcommands) {
   process.argv.splice(1, Infinity, program, name, '--help');
   // The query makes Node run the module again.
   await import(`${pathToFileURL(realpathSync(program)).href}?${name}`);
+  // Node emits the event again only if its event loop has had more work, which an import need not cause.
+  setImmediate(() => undefined);
   await once(process, 'beforeExit');
   process.stdout.write('\0');
 }
