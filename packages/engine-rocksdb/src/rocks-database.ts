@@ -17,6 +17,8 @@ const nativeOptions = {
   // The defaults would hold 512 MiB of write buffers. There is one writer, so no conflict needs their history.
   maxWriteBufferNumber: 3,
   maxWriteBufferSizeToMaintain: 1,
+  // Large values stay in blob files, as released nodes stored them, so that compactions do not copy them.
+  minBlobSize: 2048,
   infoLogLevel: 2,
   maxLogFileSize: 1024 * 1024,
 };
