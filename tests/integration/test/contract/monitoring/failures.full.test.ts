@@ -86,9 +86,9 @@ describe.skipIf(lacksPromtool /* comes with Prometheus */).each(services.filter(
       const { first: member } = await planned(cell, { nodeFlags });
       let writes = 0;
       const write = () => subject.write(member, small(`k${writes++}`));
-      const expectDuring = async (fault: string, alerts: readonly string[], work: () => unknown) => {
+      const expectDuring = async (fault: string, alerts: readonly string[], work: () => unknown, ignored: string[] = []) => {
         writeFileSync(`${member.plan.directory}.${fault}`, '');
-        await expectAlerts([member], alerts, { work });
+        await expectAlerts([member], alerts, { work, ignored });
         rmSync(`${member.plan.directory}.${fault}`);
       };
       resizeDisk(member, 10_000 * mib);
@@ -96,7 +96,8 @@ describe.skipIf(lacksPromtool /* comes with Prometheus */).each(services.filter(
       await subject.prepare?.(member);
       await expectDuring('slow', ['SlowDisk'], write);
       const hanging: Promise<unknown>[] = [];
-      await expectDuring('hangs', ['DiskStalled'], () => hanging.push(Promise.allSettled([write()])));
+      // A stalled node refuses these writes, and the scrape that follows each may count the refusal or overtake it.
+      await expectDuring('hangs', ['DiskStalled'], () => hanging.push(Promise.allSettled([write()])), ['TableErrors']);
       await Promise.all(hanging);
       await eventually(write);
 
