@@ -37,7 +37,7 @@ it.each([
   // The absent etcd ends the command before it measures anything.
   await benchProgram(['versus', flag, '--etcd', join(folder, 'etcd')], io);
   expect(errors).toContain('E_PROGRAM: there is no etcd');
-  expect(/E_PROGRAM: there is no go .* Install Go 1\.26/u.test(errors)).toBe(isDemanded);
+  expect(/E_PROGRAM: there is no go .* Install Go 1\.27/u.test(errors)).toBe(isDemanded);
 });
 
 it.each([true, false])(
