@@ -7,7 +7,7 @@ import {
   checkReadLevel,
 } from '@quorate/interface';
 import type { ReadChoice, ReadLevel } from '@quorate/interface';
-import { checkCommandId } from '@quorate/interface/internal';
+import { checkCommandId, checkOptionNames, executeOptionNames, readOptionNames } from '@quorate/interface/internal';
 import { NativeClient } from './native-client.ts';
 import type { ClientStatus } from './client-status.ts';
 import type { Done, Operation } from './operation.ts';
@@ -78,6 +78,9 @@ export interface Client {
   close(): Promise<void>;
 }
 
+const clientReadNames = [...readOptionNames, 'barrier'];
+const queryNames = ['deadlineMs', 'consistency', 'after', 'onServed', 'barrier'];
+
 /**
  * Creates a client, which connects in the background. Throws a `ConsensusError` (`E_USAGE`) that lists every invalid option.
  *
@@ -102,6 +105,8 @@ export function createClient(options: ClientOptions): Client {
   const call = (body: Uint8Array, read: ReadOptions | undefined, options: ExecuteOptions): Promise<Uint8Array> => {
     checkBytes(body, read === undefined ? 'command' : 'request');
     checkCallOptions(options, Number.MIN_VALUE);
+    if (read === undefined) checkOptionNames('execute', options, executeOptionNames);
+    else checkOptionNames('read', options, clientReadNames);
     const id = read === undefined ? options.id : undefined;
     checkCommandId(id);
     const timeoutMs = options.timeoutMs ?? resolved.timeoutMs;
@@ -117,7 +122,7 @@ export function createClient(options: ClientOptions): Client {
     query: (request, options, done) => {
       checkCall(request, 'request', { deadlineMs: options?.deadlineMs, done });
       checkReadLevel(options.consistency);
-      checkReadChoice(options);
+      checkReadChoice(checkOptionNames('query', options, queryNames));
       machine.submit(request, options, { deadlineMs: options.deadlineMs, done });
     },
     status: () => machine.status(),

@@ -28,7 +28,7 @@ export type { ReplicaDescription } from './replicas/replica-description.ts';
 
 // What `@quorate/shards` builds spaces from.
 export { anyValue, untilOf } from './api/admin-calls.ts';
-export { checkNames, consistencyOf } from './api/group.ts';
+export { consistencyOf } from './api/group.ts';
 export type { Until } from './admin/waits.ts';
 export { Alarm } from '@quorate/interface/internal';
 export { isName } from './directory/commands.ts';

@@ -23,3 +23,11 @@ export { causeLine, fieldsOf, receivedError, type Thrown, withCause } from './ca
 export { type Random, randomOf } from './random.ts';
 export { Alarm } from './alarm.ts';
 export { isRecord } from './validation/record.ts';
+export { editDistance, nearest } from './validation/nearest.ts';
+export {
+  callOptionNames,
+  checkListenerOptionNames,
+  checkOptionNames,
+  executeOptionNames,
+  readOptionNames,
+} from './validation/option-names.ts';

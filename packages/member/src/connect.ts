@@ -1,7 +1,7 @@
 import { createClient, defaultClientOptions } from '@quorate/client';
 import type { Client, ClientOptions, ExecuteOptions, ReadOptions } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import { ConsensusError, decodeText } from '@quorate/interface';
+import { argumentError, ConsensusError, decodeText } from '@quorate/interface';
 import { TimeBudget } from '@quorate/replica/internal';
 import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
 import { ClientChanges } from './changes/client-changes.ts';
@@ -12,14 +12,10 @@ import type { Execute } from './state/execute.ts';
 import { decodeReply, encodeCommand, wholeState } from './state/plain-machine.ts';
 import { parseWhole } from './state/shape/whole-reads.ts';
 import type { StateDefinition } from './state/state-definition.ts';
-import { emitWarning } from './errors/emit-warning.ts';
-import { executeOptionNames, readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 import { TimeSlices } from './changes/time-slices.ts';
 import { decodeResult, encodeQuery, rethrowWithAdvice } from './queries/query-messages.ts';
 import type { Queries, QueryCalls } from './queries/query-types.ts';
 import { sharedFetches } from './queries/shared-fetches.ts';
-
-const clientReadOptions = [...readOptionNames, 'barrier'];
 
 /**
  * A client for members whose state is plain data. Calls are retried until their deadline, and each command is applied at most
@@ -81,13 +77,9 @@ export function connect<State = unknown, Command = unknown, Reply = unknown, Eve
 export function connect(urls: string | readonly string[], given?: ConnectOptions & { readonly state?: unknown }): object {
   const { bytes = false, state, ...options } = given ?? ({} as NonNullable<typeof given>);
   for (const name of ['endpoints', 'codec'])
-    if (name in options) emitWarning(`ignored: the option "${name}" of connect, which only createClient takes`);
-  const native = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
-  const client: Client = {
-    ...native,
-    execute: (command, ofCall) => native.execute(command, warnOfUnknown('execute', ofCall, executeOptionNames)),
-    read: (request, ofCall) => native.read(request, warnOfUnknown('read', ofCall, clientReadOptions)),
-  };
+    if ((options as Record<string, unknown>)[name] !== undefined)
+      throw argumentError(`connect has no option "${name}". Remove it, or call createClient.`);
+  const client = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
   return bytes ? closable(client) : stateClientOf(client, options, state as object | undefined);
 }
 

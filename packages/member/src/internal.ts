@@ -8,7 +8,7 @@ export type { SelfRepair } from './repair/self-repair.ts';
 export { MemberStart } from './bootstrap/member-start.ts';
 export { imposeState } from './operator-calls.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';
-export { callOptionNames, executeOptionNames, reportIgnoredOptions, warnOfUnknown } from './options/ignored-options.ts';
+export { reportIgnoredOptions } from './options/ignored-options.ts';
 export { hostsWithFaults, processWarnings } from './errors/process-warnings.ts';
 export { withExecute } from './leader-task/while-leader.ts';
 export type { AnyLeadership, TaskOf } from './leader-task/while-leader.ts';

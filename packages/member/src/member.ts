@@ -1,5 +1,5 @@
 import type { Host } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { checkOptionNames, scaledWaitMs } from '@quorate/interface/internal';
 import { memberCalls } from '@quorate/replica';
 import type { CallOptions, MemberCalls, Replica } from '@quorate/replica';
 import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
@@ -11,7 +11,6 @@ import { withExecute } from './leader-task/while-leader.ts';
 import type { AnyLeadership, LeaderTask, TaskOf } from './leader-task/while-leader.ts';
 import type { OperatorCalls } from './operator-calls.ts';
 import { closeTimeoutMs } from './options/close-timeout.ts';
-import { executeOptionNames, readOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 
 /** A running member with a state machine. It offers a replica's `execute`, `read`, `subscribe` and `status`, the membership calls and `close`. */
 export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 'hooks'>, MemberCalls, OperatorCalls, Closable {
@@ -56,6 +55,7 @@ export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 
   close(): Promise<void>;
 }
 
+const choiceNames = ['consistency', 'after', 'onServed'];
 const closeMs = 8000;
 /** The default timeout of a membership change is long because the change may wait for a new member to copy the state. */
 const changeMs = 60_000;
@@ -71,7 +71,7 @@ export function memberOf(
   const changeMembers: Replica['changeMembers'] = (request, deadline, done) =>
     replica.changeMembers(withPeerUrls(request, urlOf), deadline, done);
   const changeDeadlineMs = (options: CallOptions | undefined): number =>
-    host.monotonicMs() + (warnOfUnknown('a membership call', options)?.timeoutMs ?? scaledWaitMs(changeMs, electionTimeoutMs));
+    host.monotonicMs() + (checkOptionNames('membership call', options)?.timeoutMs ?? scaledWaitMs(changeMs, electionTimeoutMs));
   let closing: Promise<void> | undefined;
   const close = (timeoutMs = closeMs): Promise<void> =>
     new Promise((resolve, reject) => {
@@ -80,16 +80,15 @@ export function memberOf(
         failed === undefined || failed.code === 'E_REMOVED' ? resolve() : reject(errorOf(failed)),
       );
     });
-  const execute: Member['execute'] = (command, options) =>
-    replica.execute(command, warnOfUnknown('execute', options, executeOptionNames));
+  const execute: Member['execute'] = (command, options) => replica.execute(command, options);
   return closable({
     ...memberCalls({ changeMembers }, changeDeadlineMs),
     ...calls,
     execute,
-    read: (request, options) => replica.read(request, warnOfUnknown('read', options, readOptionNames)),
+    read: (request, options) => replica.read(request, options),
     submit: (...call) => replica.submit(...call),
     takesMore: () => replica.takesMore(),
-    query: (...query) => replica.query(...query),
+    query: (request, choice, ...rest) => replica.query(request, checkOptionNames('query', choice, choiceNames), ...rest),
     subscribe: (listener) => replica.subscribe(listener),
     events: (options) => changes.events(options),
     whileLeader: (task, options) => tasks.run(withExecute(task, execute), options),
@@ -98,8 +97,7 @@ export function memberOf(
     capture: (...capture) => replica.capture?.(...capture),
     changeMembers,
     transfer: (to) => replica.transfer(to),
-    transferLeadership: (name, options) =>
-      (replica as Required<Replica>).transferLeadership(name, warnOfUnknown('transferLeadership', options)),
+    transferLeadership: (name, options) => (replica as Required<Replica>).transferLeadership(name, options),
     close: (options?: unknown) => {
       const timeoutMs = closeTimeoutMs(options);
       changes.stopped(undefined);

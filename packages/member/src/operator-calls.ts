@@ -1,13 +1,12 @@
 import { argumentError, checkCallOptions, ConsensusError, describeValue } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
-import { scaledWaitMs, splitCode } from '@quorate/interface/internal';
+import { callOptionNames, checkOptionNames, scaledWaitMs, splitCode } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions, MemberContact, PeerStatus, Replica, ReplicaHooks, SnapshotInfo } from '@quorate/replica';
 import { orThrow } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';
 import { memberSamples } from './member-samples.ts';
 import { createMetrics } from './metrics.ts';
-import { callOptionNames, warnOfUnknown } from './options/ignored-options.ts';
 import { whenReady } from './when-ready.ts';
 
 /** The calls with which a program monitors and maintains its member. */
@@ -71,7 +70,7 @@ export function operatorCalls(
 ): OperatorCalls {
   const hooks = replica.hooks as Required<ReplicaHooks>;
   const deadlineMs = (call: string, options: CallOptions | undefined, defaultMs: number): number =>
-    host.monotonicMs() + (warnOfUnknown(call, options)?.timeoutMs ?? defaultMs);
+    host.monotonicMs() + (checkOptionNames(call, options)?.timeoutMs ?? defaultMs);
   const metrics = createMetrics();
   metrics.collect(memberSamples(replica, host.wallMs() - host.monotonicMs()));
   return {
@@ -83,7 +82,7 @@ export function operatorCalls(
       }),
     async changeProtocol(to, options) {
       const { without = [], timeoutMs = scaledWaitMs(protocolChangeMs, electionTimeoutMs) } =
-        warnOfUnknown('changeProtocol', options, [...callOptionNames, 'without']) ?? {};
+        checkOptionNames('changeProtocol', options, [...callOptionNames, 'without']) ?? {};
       if (typeof to !== 'string')
         throw argumentError(`the protocol must be given by its name, such as 'zab', got ${describeValue(to)}.`);
       if (!Array.isArray(without))
@@ -110,7 +109,7 @@ export async function imposeState({ hooks }: Replica, host: Host, options: CallO
   if (hooks?.imposeState === undefined)
     throw argumentError('only a state that is compared can be imposed. Set its "compareStates" to true on all members.');
   checkCallOptions(options, 0);
-  const deadlineMs = host.monotonicMs() + (warnOfUnknown('imposeState', options)?.timeoutMs ?? snapshotMs);
+  const deadlineMs = host.monotonicMs() + (checkOptionNames('imposeState', options)?.timeoutMs ?? snapshotMs);
   const isCanceled = (): boolean => options?.signal?.aborted === true;
   await toPromise((done) => hooks.imposeState?.(isCanceled, deadlineMs, (error) => done(error, undefined)), true, options);
 }

@@ -1,11 +1,10 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
-import { scaledWaitMs, textOf } from '@quorate/interface/internal';
+import { checkOptionNames, scaledWaitMs, textOf } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions, Replica } from '@quorate/replica';
 import { barrierRequest } from '@quorate/replica/internal';
 import { inOptionTerms } from './errors/option-terms.ts';
-import { warnOfUnknown } from './options/ignored-options.ts';
 
 const readyMs = 30_000;
 /** A read is refused at once while a member starts, or while its disk is stalled. */
@@ -20,7 +19,7 @@ export function whenReady(
 ): Promise<void> {
   const begin = (done: (error: ConsensusError | undefined, result: undefined) => void): void => {
     const deadlineMs =
-      host.monotonicMs() + (warnOfUnknown('ready', options)?.timeoutMs ?? scaledWaitMs(readyMs, electionTimeoutMs));
+      host.monotonicMs() + (checkOptionNames('ready', options)?.timeoutMs ?? scaledWaitMs(readyMs, electionTimeoutMs));
     const answer = (error: ConsensusError | undefined): void => {
       if (error === undefined) return done(undefined, undefined);
       const nextMs = host.monotonicMs() + retryMs;

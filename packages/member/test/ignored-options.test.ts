@@ -1,5 +1,5 @@
 import type { ReplicaEvent } from '@quorate/replica';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { reportIgnoredOptions } from '../src/options/ignored-options.ts';
 import { Cluster } from './fixtures/cluster.ts';
 
@@ -9,24 +9,67 @@ test.each([{ after: 0 }, { after: 1, consistency: 'session' }])('events and watc
   expect(() => member.watch((state) => state, options)).toThrow(/no option "after". Remove it/u);
 });
 
-test('a call warns once of an option that it does not take', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  const member = (await new Cluster({}, ['a']).start()).get('a');
-  for (const stop of [new AbortController(), new AbortController()]) {
-    const options = { signal: stop.signal, timeout: 5 };
-    const calls = Promise.allSettled([
-      member.execute({ add: 1 }, options),
-      member.read((state) => state, { ...options, consistency: 'local' }),
-      member.listMembers(options),
-      member.events(options).next(),
-    ]);
-    stop.abort();
-    await calls;
+const refusal = (text: string): object => ({
+  code: 'E_USAGE',
+  outcome: 'not-applied',
+  message: expect.stringContaining(text) as string,
+});
+
+test('a command with an unknown option is rejected, and is not applied', async () => {
+  const cluster = await new Cluster({}, ['a']).start();
+  const [member, client] = [cluster.get('a'), cluster.connect(['a'])];
+  const options: object = { idempotencyKey: 'order-17' };
+  const text = 'unknown option idempotencyKey (allowed: timeoutMs, signal, id), perhaps meant to be id.';
+  for (const caller of [member, client]) {
+    await expect(cluster.world.run(caller.execute({ add: 1 }, options))).rejects.toMatchObject(refusal(text));
+    await expect(cluster.world.run(caller.execute({ add: 1 }, { ...options, id: 'a' }))).rejects.toMatchObject(refusal(text));
   }
-  expect(warn.mock.calls.map(([text]) => String(text).split(',')[0])).toEqual(
-    ['execute', 'read', 'a membership call', 'events'].map((call) => `ignored: the option "timeout" of ${call}`),
-  );
+  const task = member.whileLeader(({ execute }) => execute({ add: 1 }, options));
+  await expect(cluster.world.run(task)).rejects.toMatchObject(refusal(text));
+  expect(await cluster.world.run(client.execute({ add: 1 }, { idempotencyKey: undefined } as object))).toBe(1);
+});
+
+test('every call refuses an unknown option, and names the nearest one', async () => {
+  const cluster = await new Cluster({}, ['a']).start();
+  const [member, client] = [cluster.get('a'), cluster.connect(['a'])];
+  const options: object = { sigal: new AbortController().signal };
+  const expected = refusal('perhaps meant to be signal');
+  const calls = [
+    () => member.read((state) => state, options),
+    () => client.read((state) => state, options),
+    () => member.ready(options),
+    () => member.peers(options),
+    () => member.snapshot(options),
+    () => member.imposeState(options),
+    () => member.changeProtocol('zab', options),
+    () => member.transferLeadership(undefined, options),
+    () => member.listMembers(options),
+    () => member.removeMember('a', options),
+    () => member.addMember({ name: 'b', peerUrls: ['memory://b'] }, options),
+  ];
+  for (const call of calls) await expect(cluster.world.run<unknown>(call())).rejects.toMatchObject(expected);
+  for (const caller of [member, client]) {
+    expect(() => caller.events(options)).toThrow(expect.objectContaining(expected));
+    expect(() => caller.watch((state) => state, options)).toThrow(expect.objectContaining(expected));
+  }
+});
+
+test('a signal in place of the options is refused', async () => {
+  const member = (await new Cluster({}, ['a']).start()).get('a');
+  await expect(member.execute({ add: 1 }, AbortSignal.abort() as object)).rejects.toMatchObject(refusal('unknown option'));
+});
+
+test('close refuses an unknown option, but may be the listener of an event', async () => {
+  const cluster = await new Cluster({}, ['a']).start();
+  const member = cluster.get('a');
+  expect(() => member.close({ timeout: 5 } as object)).toThrow('perhaps meant to be timeoutMs');
+  await cluster.execute('a', { add: 1 });
+  for (const given of [new Event('close'), { port: 80, listen() {} }]) await cluster.world.run(member.close(given as object));
+  expect(member.status().state).toBe('stopped');
+});
+
+test.each(['endpoints', 'codec'])('connect refuses the option %s of createClient', (name) => {
+  expect(() => new Cluster().connect(['a'], { [name]: [] })).toThrow(`connect has no option "${name}"`);
 });
 
 test('a member logs the options that have no effect', async () => {

@@ -1,5 +1,6 @@
 import { argumentError, checkBytes, checkCallback, checkMilliseconds, describeValue, invariant } from '@quorate/interface';
 import type { Failure, MemberId } from '@quorate/interface';
+import { checkOptionNames, executeOptionNames, readOptionNames } from '@quorate/interface/internal';
 import { assemble, type MemberParts } from './assemble.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { envelopeKinds } from './apply/envelope.ts';
@@ -117,18 +118,28 @@ export class MemberRuntime<M> implements Replica {
 
   execute(command: Uint8Array, options?: ExecuteOptions): ReturnType<Replica['execute']> {
     if (options?.id === undefined && options?.signal === undefined)
-      return toPromise((done) => this.submit(command, this.deadline(options), done), true, options);
+      return toPromise(
+        (done) => this.submit(command, this.deadline('execute', options, executeOptionNames), done),
+        true,
+        options,
+      );
     let withdraw: (() => void) | undefined;
     const begin = (done: Done): void =>
-      void (withdraw = this.parts.commands.submit(command, this.deadline(options), options, done));
+      void (withdraw = this.parts.commands.submit(command, this.deadline('execute', options, executeOptionNames), options, done));
     return toPromise(begin, true, options, () => withdraw?.());
   }
 
   read(request: Uint8Array, options?: ReadOptions): ReturnType<Replica['read']> {
-    return toPromise((done) => this.query(request, options ?? 'linearizable', this.deadline(options), done), false, options);
+    return toPromise(
+      (done) => this.query(request, options ?? 'linearizable', this.deadline('read', options, readOptionNames), done),
+      false,
+      options,
+    );
   }
 
-  private deadline(options: CallOptions | undefined): number {
+  /** Throws `E_USAGE` for an unknown option, so it must run before the call has any effect. */
+  private deadline(call: string, options: CallOptions | undefined, known?: readonly string[]): number {
+    checkOptionNames(call, options, known);
     return this.parts.member.now() + (options?.timeoutMs ?? this.parts.member.options.limits.requestTimeoutMs);
   }
 
@@ -163,7 +174,7 @@ export class MemberRuntime<M> implements Replica {
 
   transferLeadership(name?: string, options?: CallOptions): ReturnType<Required<Replica>['transferLeadership']> {
     const move = { to: name, isCanceled: () => options?.signal?.aborted === true };
-    return toPromise((done) => this.moveLeader(move, this.deadline(options), done), true, options);
+    return toPromise((done) => this.moveLeader(move, this.deadline('transferLeadership', options), done), true, options);
   }
 
   stop(options: StopOptions, done: (failure?: Failure) => void): void {

@@ -73,7 +73,7 @@ export { flagHelp } from './cli/flag-help.ts';
 export type { HelpTexts } from './cli/flag-help.ts';
 export type { ResolvedFlags } from './flags/resolve-flags.ts';
 export type { Problem } from './cli/problem.ts';
-export { nearest } from './cli/nearest.ts';
+export { nearest } from '@quorate/interface/internal';
 export { readJsonFile } from './cli/json-file.ts';
 export type { JsonFile } from './cli/json-file.ts';
 export { keepHangupIgnored } from './service/hangup.ts';

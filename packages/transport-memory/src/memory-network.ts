@@ -1,5 +1,6 @@
 import { invariant, resolveOptions } from '@quorate/interface';
 import type { Host, LinkId, OptionTable, Transport } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import { Endpoint } from './endpoint.ts';
 import type { MemoryLink } from './memory-link.ts';
 
@@ -79,6 +80,7 @@ export class Network implements MemoryNetwork {
   }
 
   transport(url?: string, options?: { readonly queueBytes?: number | undefined }): Transport {
+    checkOptionNames('transport', options, ['queueBytes']);
     const { queueBytes } = resolveOptions(table, { host: this.host, queueBytes: options?.queueBytes ?? this.queueBytes });
     return new Endpoint(this, url, queueBytes);
   }

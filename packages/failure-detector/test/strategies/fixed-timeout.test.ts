@@ -85,7 +85,7 @@ describe('a fixed timeout', () => {
   test('reports all invalid options together', () => {
     const wrong = { timeoutMs: 0, timeout: 3 } as object;
     expect(() => fixedTimeout(wrong)).toThrow(
-      'E_USAGE: invalid fixedTimeout options: unknown option timeout (allowed: timeoutMs); timeoutMs is 0 (allowed: above 0, up to 86400000).',
+      'E_USAGE: invalid fixedTimeout options: unknown option timeout (allowed: timeoutMs), perhaps meant to be timeoutMs; timeoutMs is 0 (allowed: above 0, up to 86400000).',
     );
     for (const timeoutMs of [Number.NaN, Infinity, -1, 86_400_001]) expect(() => fixedTimeout({ timeoutMs })).toThrow('E_USAGE');
   });

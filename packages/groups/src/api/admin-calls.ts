@@ -1,6 +1,6 @@
 import { checkCallOptions, argumentError, ConsensusError, describeValue, resolveOptions } from '@quorate/interface';
 import type { OptionTest } from '@quorate/interface';
-import { nodesKeepProtocol, scaledWaitMs } from '@quorate/interface/internal';
+import { callOptionNames, checkOptionNames, nodesKeepProtocol, scaledWaitMs } from '@quorate/interface/internal';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { ReplicaMove } from '../admin/group-admin.ts';
@@ -12,7 +12,6 @@ import { resolvePlacement } from '../placement/placement-rules.ts';
 import type { Placement } from '../placement/placement.ts';
 import type { GroupOf } from './group.ts';
 import type { Machines } from './node-options.ts';
-import { callOptionNames, warnOfUnknown } from '@quorate/member/internal';
 
 /** The options of `createGroup`. */
 export interface CreateGroupOptions<Key extends string = string> extends CallOptions {
@@ -111,36 +110,40 @@ export function adminCalls(
       await call(options, (until, done) => groups.create({ name, machine, placement: resolvePlacement(placement) }, until, done));
       return handle;
     },
-    dropGroup: (name, options) =>
-      call(warnOfUnknown('dropGroup', options), (until, done) => groups.drop(groupName(name), until, done)),
-    setPlacement: (name, placement, options) =>
-      call(warnOfUnknown('setPlacement', options), (until, done) => {
+    dropGroup: async (name, options) =>
+      call(checkOptionNames('dropGroup', options), (until, done) => groups.drop(groupName(name), until, done)),
+    setPlacement: async (name, placement, options) =>
+      call(checkOptionNames('setPlacement', options), (until, done) => {
         if (placement === undefined) throw argumentError('setPlacement needs a placement. Pass {} for the defaults.');
         groups.setPlacement(groupName(name), resolvePlacement(placement), until, done);
       }),
-    move(name, between, options) {
+    async move(name, between, options) {
       const table = { of: 'move', rules: { from: text, to: text }, defaults: {} };
       const begin = (until: Until, done: Finished): void =>
         groups.move(groupName(name), resolveOptions<ReplicaMove>(table, between), until, done);
-      return call(warnOfUnknown('move', options), begin, Number.POSITIVE_INFINITY);
+      return call(checkOptionNames('move', options), begin, Number.POSITIVE_INFINITY);
     },
-    drain: (node, options) =>
-      call(warnOfUnknown('drain', options), (until, done) => nodes.drain(nodeName(node), until, done), Number.POSITIVE_INFINITY),
-    undrain: (node, options) =>
-      call(warnOfUnknown('undrain', options), (until, done) => nodes.undrain(nodeName(node), until, done)),
+    drain: async (node, options) =>
+      call(
+        checkOptionNames('drain', options),
+        (until, done) => nodes.drain(nodeName(node), until, done),
+        Number.POSITIVE_INFINITY,
+      ),
+    undrain: async (node, options) =>
+      call(checkOptionNames('undrain', options), (until, done) => nodes.undrain(nodeName(node), until, done)),
     changeProtocol: () => Promise.reject(new ConsensusError('E_USAGE', nodesKeepProtocol, 'not-applied')),
-    addNode: (node, options) =>
-      call(warnOfUnknown('addNode', options), (until, done) => {
+    addNode: async (node, options) =>
+      call(checkOptionNames('addNode', options), (until, done) => {
         const table = { of: 'addNode', rules: { name: text, peerUrls: urls }, defaults: {} };
         const { name, peerUrls } = resolveOptions<typeof node>(table, node);
         nodes.add({ name, peerUrls: peerUrls.map(urlOf) }, until, done);
       }),
-    removeNode: (node, options) =>
-      call(warnOfUnknown('removeNode', options, [...callOptionNames, 'force']), (until, done) =>
+    removeNode: async (node, options) =>
+      call(checkOptionNames('removeNode', options, [...callOptionNames, 'force']), (until, done) =>
         nodes.remove(nodeName(node), { ...until, force: options?.force === true }, done),
       ),
-    listNodes: async (options) => (await list(warnOfUnknown('listNodes', options))).nodes(),
-    listGroups: async (options) => (await list(warnOfUnknown('listGroups', options))).groups(),
+    listNodes: async (options) => (await list(checkOptionNames('listNodes', options))).nodes(),
+    listGroups: async (options) => (await list(checkOptionNames('listGroups', options))).groups(),
   };
 }
 

@@ -1,6 +1,6 @@
 import { argumentError, checkBytes, checkCallOptions, describeValue } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
-import { checkCommandId, scaledWaitMs } from '@quorate/interface/internal';
+import { checkCommandId, checkOptionNames, executeOptionNames, scaledWaitMs } from '@quorate/interface/internal';
 import type {
   Execute,
   LeaderTask,
@@ -12,7 +12,7 @@ import type {
 } from '@quorate/member';
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
-import { decodeResult, encodeQuery, executeOptionNames, rethrowWithAdvice, timedOf, withExecute } from '@quorate/member/internal';
+import { decodeResult, encodeQuery, rethrowWithAdvice, timedOf, withExecute } from '@quorate/member/internal';
 import type { AnyLeadership, ResultCopy, Selector, TaskOf } from '@quorate/member/internal';
 import { defaultReplicaLimits, toPromise } from '@quorate/replica';
 import type { CallOptions, Done, ExecuteOptions } from '@quorate/replica';
@@ -104,7 +104,7 @@ export function groupHandle(
     let withdraw: (() => void) | undefined;
     const begin = (done: Done): void => {
       checkBytes(command, 'command');
-      checkNames(options, executeOptionNames);
+      checkOptionNames('execute', options, executeOptionNames);
       checkCommandId(options?.id);
       const deadlineMs = deadlineOf(context, options);
       // The command of a leader task goes only to the replica whose tenure fences it.
@@ -120,7 +120,7 @@ export function groupHandle(
   };
   const read: Read = async (request, options, onLocal) => {
     checkBytes(request, 'request');
-    checkNames(options, readOptions);
+    checkOptionNames('read', options, readOptions);
     const consistency = consistencyOf(options);
     return toPromise(
       (done) => router.query(name, machine, request, consistency, deadlineOf(context, options), done, onLocal),
@@ -181,11 +181,4 @@ export function consistencyOf(options: GroupReadOptions | undefined): Consistenc
   throw argumentError(
     `the consistency of a read must be linearizable or local, got ${typeof consistency === 'string' ? consistency : describeValue(consistency)}.`,
   );
-}
-
-/** Throws `E_USAGE` for an unknown option. A misspelt one would otherwise be ignored without notice. */
-export function checkNames(options: object | undefined, allowed: readonly string[]): void {
-  if (typeof options !== 'object') return;
-  for (const name in options)
-    if (!allowed.includes(name)) throw argumentError(`unknown option ${name} (allowed: ${allowed.join(', ')}).`);
 }

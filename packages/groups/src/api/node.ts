@@ -1,5 +1,5 @@
 import { argumentError, describeValue } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { checkOptionNames, scaledWaitMs } from '@quorate/interface/internal';
 import type { Closable } from '@quorate/member';
 import { closable, errorOf } from '@quorate/member/assembly';
 import { closeTimeoutMs, whenReady } from '@quorate/member/internal';
@@ -92,7 +92,7 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
   return closable({
     name: context.options.name,
     ready: (options?: CallOptions) => whenReady(context.directoryReplica, context.host, context.electionTimeoutMs, options),
-    group,
+    group: (name: string, options?: { readonly machine: string }) => group(name, checkOptionNames('group', options, ['machine'])),
     ...adminCalls(context, group, urlOf),
     ...recoveryCalls(context),
     imposeState: (name: string, options?: CallOptions) => imposeGroupState(context, name, options),

@@ -1,3 +1,5 @@
+import { describeUnknown } from './option-names.ts';
+
 /**
  * The allowed values of one option: a number in a range, an integer in a range (`wholeFrom`), one of a list, a type, an object
  * with methods, nested options, or a custom test.
@@ -80,7 +82,7 @@ export function invalidOptions(of: string): string {
 }
 
 function usageError(text: string): Error {
-  return Object.assign(new RangeError(`E_USAGE: ${text}`), { code: 'E_USAGE' });
+  return Object.assign(new RangeError(`E_USAGE: ${text}`), { code: 'E_USAGE', outcome: 'not-applied' });
 }
 
 /**
@@ -116,7 +118,7 @@ function withDefaults<T extends object>(table: OptionRules<T>, given: Partial<T>
 function unknownNames<T extends object>(rules: OptionRules<T>['rules'], given: Partial<T>): readonly string[] {
   const known = Object.keys(rules);
   const unknown = Object.entries(given).filter(([name, value]) => value !== undefined && !known.includes(name));
-  return unknown.map(([name]) => `${name} (allowed: ${known.join(', ')})`);
+  return unknown.map(([name]) => describeUnknown(name, known));
 }
 
 /** Describes a value for an error message: an object by its type, everything else by its value. */

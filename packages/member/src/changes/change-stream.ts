@@ -1,7 +1,7 @@
 import { argumentError, checkCallOptions, ConsensusError } from '@quorate/interface';
 import type { Index, ReadChoice } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import type { CancelSignal } from '@quorate/replica';
-import { warnOfUnknown } from '../options/ignored-options.ts';
 
 /** The options of `watch`, `events` and `whileLeader`. */
 export interface StopSignalOptions {
@@ -63,7 +63,7 @@ export function stopperOf(options: StopSignalOptions | undefined, known: readonl
       'events, watch and whileLeader begin now, and have no option "after". Remove it, and read the state after the call to catch up.',
     );
   checkCallOptions(options, 0);
-  warnOfUnknown('events, watch or whileLeader', options, known);
+  checkOptionNames('events, watch or whileLeader', options, known);
   const stop = new AbortController();
   const abort = (): void => stop.abort();
   options?.signal?.addEventListener('abort', abort);

@@ -1,32 +1,6 @@
 import type { ReplicaEvent } from '@quorate/replica';
 import { emitWarning } from '../errors/emit-warning.ts';
 
-/** The options of every call that waits for the cluster. */
-export const callOptionNames: readonly string[] = ['timeoutMs', 'signal'];
-/** The options of a member's commands. */
-export const executeOptionNames: readonly string[] = [...callOptionNames, 'id'];
-/** The options of a member's reads. */
-export const readOptionNames: readonly string[] = [...callOptionNames, 'consistency', 'after', 'onServed'];
-
-const maxWarnings = 100;
-const warned = new Set<string>();
-
-/**
- * Returns `options`, and warns once of each one that the call does not know. It does not throw, because a program may pass one object
- * to different calls.
- */
-export function warnOfUnknown<Options>(call: string, options: Options, known: readonly string[] = callOptionNames): Options {
-  if (typeof options !== 'object' || options === null) return options;
-  for (const name in options) {
-    if (known.includes(name) || !Object.hasOwn(options, name) || options[name] === undefined || warned.size >= maxWarnings)
-      continue;
-    const text = `ignored: the option "${name}" of ${call}, which takes only ${known.join(', ')}`;
-    if (!warned.has(text)) emitWarning(text);
-    warned.add(text);
-  }
-  return options;
-}
-
 type Given = Readonly<Record<string, unknown>>;
 
 /** The options of `openMember` and `openNode` that have no effect beside, or without, certain others. */

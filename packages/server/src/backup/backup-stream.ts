@@ -2,11 +2,11 @@ import type { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { argumentError, checkCallOptions, ConsensusError } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import { defaultReplicaLimits } from '@quorate/replica';
 import type { CapturedState, Replica } from '@quorate/replica';
 import { encodeBackup, snapshotChunks } from './backup-format.ts';
 import type { BackupFormat, BackupInfo } from './backup-format.ts';
-import { warnOfUnknown } from '@quorate/member/internal';
 
 /** Options of an online backup. */
 export interface BackupOptions {
@@ -47,7 +47,7 @@ export async function openBackup(
   nowMs: number = performance.now(),
 ): Promise<BackupStream> {
   checkCallOptions(options, 0);
-  warnOfUnknown('backup', options, ['consistency', 'timeoutMs', 'format']);
+  checkOptionNames('backup', options, ['consistency', 'timeoutMs', 'format']);
   const { consistency = 'linearizable', timeoutMs = defaultReplicaLimits.requestTimeoutMs, format } = options;
   const state = await new Promise<CapturedState>((resolve, reject) => {
     if (replica.capture === undefined)

@@ -1,6 +1,6 @@
+import { editDistance, nearest } from '@quorate/interface/internal';
 import { deploymentVariables } from './deployment-defaults.ts';
 import type { FlagDefinition } from './flag-table.ts';
-import { editDistance, nearest } from './nearest.ts';
 import { configProblem, usageProblem } from './problem.ts';
 import type { Problem } from './problem.ts';
 import { readVariables } from './variables.ts';

@@ -1,6 +1,6 @@
+import { nearest } from '@quorate/interface/internal';
 import { flagHelp } from './flag-help.ts';
 import type { FlagDefinition } from './flag-table.ts';
-import { nearest } from './nearest.ts';
 import { type GivenFlags, parseFlagsWith } from './parse-flags.ts';
 
 /** The flags and help texts of one subcommand. */

@@ -1,5 +1,6 @@
 import type { NodeHost } from '@quorate/host/node';
 import type { Host } from '@quorate/interface';
+import { checkListenerOptionNames } from '@quorate/interface/internal';
 import { createMetrics } from '@quorate/member/assembly';
 import type { MetricSample } from '@quorate/member/assembly';
 import { gauge } from '@quorate/member/internal';
@@ -43,7 +44,7 @@ export function withProcessMetrics(
   const render = portable.metrics.bind(portable);
   let samples: ReturnType<typeof processSamples> | undefined;
   return (options) => {
-    // Unknown options get no warning, because as the handler of a route this function receives a request.
+    checkListenerOptionNames('metrics', options, ['process']);
     const isWanted = options?.process !== false;
     const chosen = [...(samples ??= processSamples(host))()].filter(({ name }) => isWanted || name.startsWith('quorate_'));
     const metrics = createMetrics();

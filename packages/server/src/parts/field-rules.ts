@@ -1,6 +1,5 @@
 import { inspect } from 'node:util';
-import { isRecord } from '@quorate/interface/internal';
-import { nearest } from '../cli/nearest.ts';
+import { isRecord, nearest } from '@quorate/interface/internal';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -66,7 +66,7 @@ export type { HelpTexts } from '../cli/flag-help.ts';
 export { firstStartFlags } from '../flags/first-start-flags.ts';
 export type { ResolvedFlags } from '../flags/resolve-flags.ts';
 export type { Problem } from '../cli/problem.ts';
-export { nearest } from '../cli/nearest.ts';
+export { nearest } from '@quorate/interface/internal';
 export { parseSubcommand } from '../cli/subcommands.ts';
 export type { Subcommand, SubcommandLine, SubcommandProgram } from '../cli/subcommands.ts';
 export { ProgressDisplay } from '../cli/progress-display.ts';

@@ -1,5 +1,6 @@
 import { argumentError, at, describeValue } from '@quorate/interface';
-import { anyValue, checkNames, consistencyOf, untilOf } from '@quorate/groups/assembly';
+import { checkOptionNames } from '@quorate/interface/internal';
+import { anyValue, consistencyOf, untilOf } from '@quorate/groups/assembly';
 import type { Closable } from '@quorate/member';
 import { closable } from '@quorate/member/assembly';
 import { toPromise } from '@quorate/replica';
@@ -74,7 +75,7 @@ function spaceSnapshot(owner: StepOwner, { space, ranges }: SpaceImage): SpaceSn
     info: () => spaceInfoOf(space),
     scan: (options) => scan(owner, readPage, options),
     async read(key, options) {
-      checkNames(options, readOptions);
+      checkOptionNames('read', options, readOptions);
       const start = encoding.encodeKey(key, 'the key');
       const page = { start, end: successor(start), isReverse: false, maxEntries: 1, maxBytes: 1 };
       const settings = { until: recordUntil(shards, options), isLocal: consistencyOf(options) === 'local' };

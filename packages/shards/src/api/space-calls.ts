@@ -1,5 +1,6 @@
 import { argumentError, describeValue } from '@quorate/interface';
 import type { OptionRule } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import type { GroupReadOptions, Placement } from '@quorate/groups';
 import { anyValue, consistencyOf, isName, resolvePlacement, untilOf } from '@quorate/groups/assembly';
 import type { SpaceRecord } from '@quorate/groups/assembly';
@@ -18,7 +19,6 @@ import { encodeSettings, spaceInfoOf } from './space-info.ts';
 import type { SpaceInfo } from './space-info.ts';
 import { readTogether, transact } from './steps.ts';
 import type { ResultsOf, Step, Versioned } from './steps.ts';
-import { warnOfUnknown } from '@quorate/member/internal';
 
 /** The options of `createSpace`. */
 export interface CreateSpaceOptions<Kind extends string = string> extends CallOptions {
@@ -127,7 +127,7 @@ export function spaceCalls(shards: Shards, kinds: RecordKinds): SpaceCalls {
     listSpaces: async (options) =>
       (
         await toPromise<SpaceRecord[]>(
-          (done) => admin.list(untilOf(node, warnOfUnknown('listSpaces', options)), done),
+          (done) => admin.list(untilOf(node, checkOptionNames('listSpaces', options)), done),
           false,
           options,
         )

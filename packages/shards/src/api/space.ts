@@ -1,5 +1,6 @@
+import { callOptionNames, checkOptionNames } from '@quorate/interface/internal';
 import type { GroupReadOptions, Placement } from '@quorate/groups';
-import { anyValue, checkNames, consistencyOf, resolvePlacement, untilOf } from '@quorate/groups/assembly';
+import { anyValue, consistencyOf, resolvePlacement, untilOf } from '@quorate/groups/assembly';
 import { toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
 import type { PartitionReport } from '../calls/space-admin.ts';
@@ -11,9 +12,8 @@ import { scan } from './scan.ts';
 import type { ScanEntry, ScanOptions } from './scan.ts';
 import { encodeSettings, partitionInfosOf, spaceInfoOf } from './space-info.ts';
 import type { PartitionInfo, Range, SpaceInfo } from './space-info.ts';
-import { BoundStep, callOptions, recordUntil, runSteps } from './steps.ts';
+import { BoundStep, recordUntil, runSteps } from './steps.ts';
 import type { Step, StepOwner, Versioned } from './steps.ts';
-import { warnOfUnknown } from '@quorate/member/internal';
 
 /** The condition of a step. */
 export interface StepOptions {
@@ -78,8 +78,8 @@ type ReplyOf<Result> = Result extends { readonly refuse: object | string | numbe
     : undefined;
 
 const stepOptions = ['ifVersion'];
-const executeOptions = [...callOptions, ...stepOptions];
-export const readOptions: readonly string[] = [...callOptions, 'consistency'];
+const executeOptions = [...callOptionNames, ...stepOptions];
+export const readOptions: readonly string[] = [...callOptionNames, 'consistency'];
 const changeRules = { placement: anyValue, settings: anyValue };
 const updateRules = { ifRevision: { wholeFrom: 1 }, timeoutMs: anyValue, signal: anyValue };
 
@@ -96,7 +96,7 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
     options: StepOptions | undefined,
     allowed: readonly string[],
   ): BoundStep => {
-    checkNames(options, allowed);
+    checkOptionNames('record call', options, allowed);
     return new BoundStep(owner, key, command, options?.ifVersion);
   };
   const handle: Space<unknown> = {
@@ -128,7 +128,7 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
     partitions: async (options) =>
       partitionInfosOf(
         await toPromise<PartitionReport[]>(
-          (done) => admin.partitions(id, untilOf(node, warnOfUnknown('partitions', options)), done),
+          (done) => admin.partitions(id, untilOf(node, checkOptionNames('partitions', options)), done),
           false,
           options,
         ),

@@ -1,5 +1,6 @@
 import { argumentError, at, ConsensusError, decodeText, describeValue } from '@quorate/interface';
-import { checkNames, untilOf } from '@quorate/groups/assembly';
+import { checkOptionNames } from '@quorate/interface/internal';
+import { untilOf } from '@quorate/groups/assembly';
 import type { SpaceId, Until } from '@quorate/groups/assembly';
 import { defaultReplicaLimits, toPromise } from '@quorate/replica';
 import type { CallOptions } from '@quorate/replica';
@@ -94,8 +95,6 @@ export class BoundStep implements SpaceStep {
   }
 }
 
-export const callOptions: readonly string[] = ['timeoutMs', 'signal'];
-
 /** Returns how long a call for records may take. */
 export function recordUntil({ node }: Shards, options: CallOptions | undefined): Until {
   return untilOf(node, options, defaultReplicaLimits.requestTimeoutMs);
@@ -117,13 +116,13 @@ export async function runSteps(
 }
 
 export async function transact(shards: Shards, given: unknown, options: CallOptions | undefined): Promise<unknown[]> {
-  checkNames(options, callOptions);
+  checkOptionNames('transact', options);
   const steps = checkSteps(shards, given);
   return steps.length === 0 ? [] : runSteps(shards, steps, options);
 }
 
 export async function readTogether(shards: Shards, given: unknown, options: CallOptions | undefined): Promise<unknown[]> {
-  checkNames(options, callOptions);
+  checkOptionNames('readTogether', options);
   const steps = checkSteps(shards, given);
   if (steps.some(({ command, ifVersion }) => command !== undefined || ifVersion !== undefined))
     throw argumentError('readTogether takes only space.key(…) without ifVersion. Pass other steps to transact.');

@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import zlib from 'node:zlib';
 import { invariant, isFailure } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
-import { HeldFileRetries, mayBeHeld } from '@quorate/interface/internal';
+import { checkOptionNames, HeldFileRetries, mayBeHeld } from '@quorate/interface/internal';
 import { absolutePath } from './absolute-path.ts';
 import { checkName } from './check-name.ts';
 import { CpuWait } from './cpu-wait.ts';
@@ -14,7 +14,7 @@ import { LockedDirectories } from './directories/locked-directories.ts';
 import { DirectoryNames } from './directory-names.ts';
 import { lockDirectory } from './directory-lock.ts';
 import { deniedAccess, diskFailure } from './disk-failures.ts';
-import { hasSyncLimits, resolveSyncLimits, warnOfUnknown } from './disk-options.ts';
+import { hasSyncLimits, resolveSyncLimits } from './disk-options.ts';
 import { inPool, writeInline } from './file-calls.ts';
 import type { FileCall, FileCalls, Finished } from './file-calls.ts';
 import { defaultLeaseLimits } from './lock-lease.ts';
@@ -53,7 +53,7 @@ const smallBytes = 524_288;
  */
 export function nodeDisk(options: NodeDiskOptions = {}): Disk {
   const { syncLimits, report = () => undefined, crc32 = zlib.crc32 } = options;
-  warnOfUnknown(options, ['syncLimits', 'report', 'crc32']);
+  checkOptionNames('nodeDisk', options, ['syncLimits', 'report', 'crc32']);
   // A runtime that does not measure its idle time reports 0, so its loop counts as busy.
   const share = hasSyncLimits(syncLimits) ? undefined : new LoopShare(() => performance.eventLoopUtilization().idle);
   return new NodeDisk(resolveSyncLimits(syncLimits), share, report, crc32);

@@ -1,36 +1,28 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { defaultSyncLimits } from '../../src/io/sync-mode.ts';
 import { resolveSyncLimits } from '../../src/node/disk-options.ts';
 import { nodeDisk } from '../../src/node/node-disk.ts';
 
-afterEach(() => void vi.restoreAllMocks());
-
-function warningsOf(call: () => unknown): string[] {
-  const warnings: string[] = [];
-  vi.spyOn(process, 'emitWarning').mockImplementation((warning) => void warnings.push(String(warning)));
-  call();
-  return warnings;
-}
-
 test.each<[object, string]>([
-  [{ synclimits: {} }, '"synclimits" of nodeDisk, which takes only syncLimits, report, crc32'],
-  [{ syncLimits: 'never' }, '"syncLimits" of nodeDisk, which must be an object'],
-  [{ syncLimits: { slowms: 1 } }, '"syncLimits.slowms" of nodeDisk, which takes only syncLimits.slowMs, '],
-  [{ syncLimits: { slowMs: 'abc' } }, '"syncLimits.slowMs" of nodeDisk, which must be a number of 0 or more; the default of 2'],
-  [{ syncLimits: { fastMs: -1 } }, '"syncLimits.fastMs"'],
-  [{ syncLimits: { stallMs: Number.NaN } }, '"syncLimits.stallMs"'],
-])('nodeDisk warns of %o', (options, text) => {
-  expect(warningsOf(() => nodeDisk(options))).toEqual([expect.stringContaining(text)]);
+  [{ synclimits: {} }, 'unknown option synclimits (allowed: syncLimits, report, crc32), perhaps meant to be syncLimits'],
+  [{ syncLimits: 'never' }, 'syncLimits options: "never" (allowed: an object)'],
+  [{ syncLimits: { slowms: 1 } }, 'perhaps meant to be slowMs'],
+  [{ syncLimits: { slowMs: 'abc' } }, 'slowMs is "abc"'],
+  [{ syncLimits: { fastMs: -1 } }, 'fastMs is -1'],
+  [{ syncLimits: { stallMs: Number.NaN } }, 'stallMs is NaN'],
+])('nodeDisk refuses %o', (options, text) => {
+  expect(() => nodeDisk(options)).toThrow(text);
+  expect(() => nodeDisk(options)).toThrow(expect.objectContaining({ code: 'E_USAGE' }));
 });
 
 test.each<object>([{}, { syncLimits: null }, { syncLimits: { stallMs: 0, slowMs: Infinity, fastMs: undefined } }])(
-  'nodeDisk takes %o without a warning',
+  'nodeDisk takes %o',
   (options) => {
-    expect(warningsOf(() => nodeDisk(options))).toEqual([]);
+    expect(() => nodeDisk(options)).not.toThrow();
   },
 );
 
-test('an invalid or absent limit gets its default, and the others apply', () => {
-  const given: object = { stallMs: Number.NaN, slowMs: undefined, fastMs: 0 };
-  expect(warningsOf(() => expect(resolveSyncLimits(given)).toEqual({ ...defaultSyncLimits, fastMs: 0 }))).toHaveLength(1);
+test('an absent limit gets its default, and the others apply', () => {
+  const given: object = { slowMs: undefined, fastMs: 0 };
+  expect(resolveSyncLimits(given)).toEqual({ ...defaultSyncLimits, fastMs: 0 });
 });

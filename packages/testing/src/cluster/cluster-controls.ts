@@ -1,4 +1,5 @@
 import { checkCallback, checkMilliseconds, ConsensusError } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import type { SimMachines } from '@quorate/simulator';
 import type { MachinesWithVolumes, TimeDriver } from '@quorate/simulator/internal';
 import type { RealEngines } from '../engines/real-engines.ts';
@@ -58,7 +59,8 @@ export class ClusterControls<Of extends Machine> {
       heal: () => this.#partition([]),
       throttle: (bytesPerSecond, links) => this.#throttle(bytesPerSecond, links),
       advance: (ms) => this.#advance(ms),
-      until: (condition, limit) => this.until(condition, 'the condition was not true', limit?.timeoutMs),
+      until: async (condition, limit) =>
+        this.until(condition, 'the condition was not true', checkOptionNames('until', limit, ['timeoutMs'])?.timeoutMs),
       now: () => this.#machines.time.nowMs,
       close: () => this.close(),
     };
@@ -130,7 +132,9 @@ export class ClusterControls<Of extends Machine> {
   #throttle(bytesPerSecond: number, links: Parameters<SharedCalls['throttle']>[1]): void {
     if (typeof bytesPerSecond !== 'number' || !(bytesPerSecond > 0))
       throw usage('throttle needs a number of bytes per second above 0. Pass Infinity to lift a limit.');
-    if (typeof (links ?? {}) !== 'object' || Object.keys(links ?? {}).some((key) => !['from', 'to', 'shared'].includes(key)))
+    const isUnknown = ([key, value]: [string, unknown]): boolean =>
+      value !== undefined && !['from', 'to', 'shared'].includes(key);
+    if (typeof (links ?? {}) !== 'object' || Object.entries(links ?? {}).some(isUnknown))
       throw usage(`throttle selects links with "from", "to" and "shared", as in { from: 'n1' }.`);
     const [from, to] = [links?.from, links?.to].map((chosen) => (chosen === undefined ? undefined : this.find(chosen).number));
     if (from !== undefined && from === to) throw usage(`a ${this.#noun} has no link to itself. Remove "from" or "to".`);

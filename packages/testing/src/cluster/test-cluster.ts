@@ -1,4 +1,5 @@
 import { crc32 } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import { connect } from '@quorate/member';
 import type { ConnectOptions, Member, Queries, QueryCalls, StateDefinition, StateMember } from '@quorate/member';
 import { closable } from '@quorate/member/assembly';
@@ -64,7 +65,8 @@ export async function testCluster(options: object): Promise<object> {
   const calls = {
     members,
     ...controls.calls(),
-    leader: async (limit) => members[(await cluster.leader(limit?.timeoutMs)).name] as Named<Member>,
+    leader: async (limit) =>
+      members[(await cluster.leader(checkOptionNames('leader', limit, ['timeoutMs'])?.timeoutMs)).name] as Named<Member>,
     async restart(member, changes) {
       controls.checkOpen();
       return controls.find(member).start(changes);

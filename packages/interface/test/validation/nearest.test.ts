@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { editDistance, nearest } from '../../src/cli/nearest.ts';
+import { editDistance, nearest } from '../../src/validation/nearest.ts';
 
 test('the nearest word by insertions, deletions, replacements and exchanges', () => {
   expect(editDistance('kitten', 'sitting')).toBe(3);

@@ -1,4 +1,4 @@
-import { at } from '@quorate/interface';
+import { at } from './invariant.ts';
 
 /**
  * Returns the candidate with the smallest edit distance to `word`, for a "Did you mean" hint. Returns undefined if every distance
