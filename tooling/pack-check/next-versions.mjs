@@ -109,9 +109,22 @@ export function raiseBundle(root) {
   const manifest = join(root, 'package.json');
   writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(/"version": "[^"]+"/, `"version": "${version}"`));
   const changelog = join(root, 'CHANGELOG.md');
-  const title = `# ${name}\n`;
-  const earlier = textOf(changelog)?.slice(title.length) ?? '';
   const list = changes.map((change) => `- \`${change.name}\` ${change.to}\n`).join('');
-  writeFileSync(changelog, `${title}\n## ${version}\n\n${list}${earlier}`);
+  writeFileSync(changelog, withRelease(textOf(changelog) ?? `# ${name}\n`, version, list));
   return [{ name, from: present, to: version }];
+}
+
+/**
+ * Adds a version to the bundle's changelog. The steps under "Unreleased" become those of that version, and follow its list of packages.
+ *
+ * @param {string} changelog
+ * @param {string} version
+ * @param {string} list
+ */
+export function withRelease(changelog, version, list) {
+  const unreleased = '\n## Unreleased\n';
+  const start = changelog.search(/\n## |$/u);
+  const [introduction, sections] = [changelog.slice(0, start), changelog.slice(start)];
+  const earlier = sections.startsWith(unreleased) ? sections.slice(unreleased.length) : sections;
+  return `${introduction}${unreleased}\n## ${version}\n\n${list}${earlier}`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bundleVersion } from '../next-versions.mjs';
+import { bundleVersion, withRelease } from '../next-versions.mjs';
 import { versionProblems } from '../version-problems.mjs';
 
 const one = (folder: string, version: string, more: object = {}) => ({
@@ -39,4 +39,12 @@ test.each([
       { from, to },
     ]),
   ).toBe(expected);
+});
+
+test("a release takes the unreleased steps of the bundle's changelog, and leaves the introduction above them", () => {
+  const head = '# quorate\n\nIntroduction.\n\n## Unreleased\n';
+  const first = withRelease(`${head}\n- A step.\n`, '0.1.0', '- `a` 0.1.0\n');
+  const firstSection = '\n## 0.1.0\n\n- `a` 0.1.0\n\n- A step.\n';
+  expect(first).toBe(head + firstSection);
+  expect(withRelease(first, '0.1.1', '- `a` 0.1.1\n')).toBe(`${head}\n## 0.1.1\n\n- \`a\` 0.1.1\n${firstSection}`);
 });
