@@ -7,11 +7,12 @@ import { join } from 'node:path';
  * because a list of checksums could be edited together with a file. Throws if that history is incomplete.
  *
  * @param {string} folder
+ * @returns {string[]}
  */
 export function changedFiles(folder) {
   const git = (...words) => execFileSync('git', words, { cwd: folder, encoding: 'utf8' }).trim();
   if (git('rev-parse', '--is-shallow-repository') !== 'false')
-    throw new Error('The fixtures are compared with their first commits. Run "git fetch --unshallow".');
+    throw new Error('The stored data is compared with its first commits. Run "git fetch --unshallow".');
 
   const additions = ['--full-history', '--topo-order', '-m', '--root', '--no-renames', '--diff-filter=A'];
   const log = git('log', ...additions, '--format=', '--raw', '--no-abbrev', '--relative', '-z', '--', '.');

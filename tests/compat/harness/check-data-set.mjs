@@ -17,8 +17,10 @@ const defaultWrites = { 'quorate-kv': checkNextRevision, 'quorate-lock': checkNe
 export async function checkDataSet(archive, dataSet) {
   const { command, members, urls, probe, restore, stopped = [], first = [], answers, next } = dataSet;
   execFileSync('tar', ['-xzf', archive]);
+  // The store's answers have their revisions, which therefore must not depend on the default of a restore.
+  const bump = command === 'quorate-kv' ? ['--bump-revision=1000000000'] : [];
   if (restore !== undefined)
-    for (const flags of members) execFileSync(command, ['restore', restore, ...flags], { stdio: 'pipe' });
+    for (const flags of members) execFileSync(command, ['restore', restore, ...bump, ...flags], { stdio: 'pipe' });
   await checkSteps(urls[0], stopped);
   const running = await Promise.all(members.map((flags, i) => startMember(command, flags, urls[i], { probe })));
   try {

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 export const fixturesFolder = fileURLToPath(new URL('../fixtures', import.meta.url));
 export const dataFolder = join(fixturesFolder, 'data');
+export const promisedFolder = join(fixturesFolder, 'promised');
 
 /**
  * Returns the names of a release's data sets. Each is an archive with a JSON file of the same name.

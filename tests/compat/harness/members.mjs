@@ -1,5 +1,5 @@
-// The released programs import these functions, so their names, arguments and results must stay as they are.
+// The programs among the fixtures import these functions.
 export { ask } from './clients/ask.mjs';
-export { post } from './clients/http.mjs';
-export { run, startMember } from './processes.mjs';
+export { http, post } from './clients/http.mjs';
+export { run, startMember, succeeds } from './processes.mjs';
 export { until } from './until.mjs';

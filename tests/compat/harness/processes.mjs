@@ -51,6 +51,13 @@ export function run(command, flags, env = {}) {
   });
 }
 
+/** Runs a command that must exit with 0, and resolves with its `stdout`. */
+export async function succeeds(command, ...flags) {
+  const { code, stdout, stderr } = await run(command, flags);
+  if (code !== 0) throw new Error(`${command} ${flags.join(' ')} ended with ${code}: ${stderr}`);
+  return stdout;
+}
+
 /** Kills all members and commands that still run, and waits until the members have freed their ports. */
 export async function killAll() {
   for (const child of [...members, ...commands.splice(0)]) child.kill('SIGKILL');

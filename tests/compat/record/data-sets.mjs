@@ -2,13 +2,16 @@ import { writeCounter, writeMutations, writeSpaces } from './writers/embedded.mj
 import { writeCatalog } from './writers/health.mjs';
 import { writeHotel } from './writers/hotel.mjs';
 import { writeBackup, writeKeys } from './writers/kv.mjs';
-import { writeLocks } from './writers/lock.mjs';
+import { writeLocks, writeProclamations, writeProclamationsBackup } from './writers/lock.mjs';
+import { writeGuess, writeMotel } from './writers/lost-fields.mjs';
+import { writeOwnProtocol } from './writers/own-protocol.mjs';
+import { writeQueue } from './writers/queue.mjs';
 import { writeExport, writeTables } from './writers/table.mjs';
 
 /**
  * What a release records: how each cluster is started, which function fills it, and which signal stops it.
  *
- * `write` gets the first member's URL, and a function that restarts that member with other flags. It returns the `questions` whose answers
+ * `write` gets the first member's URL, and a function that restarts that member (see record-data-set.mjs). It returns the `questions` whose answers
  * are recorded, and any further fields of the data set. It may add `unstored`, a pattern for the fields of answers that may change, and
  * `files`, which are then archived instead of the data directories.
  */
@@ -16,6 +19,8 @@ export const dataSets = {
   'kv-raft-keys': { ...service('kv', 'raft', { size: 3 }), write: writeKeys, signal: 'SIGKILL' },
   'kv-zab-backup': { ...service('kv', 'zab'), write: writeBackup, signal: 'SIGTERM' },
   'lock-multi-paxos-locks': { ...service('lock', 'multi-paxos', { size: 3 }), write: writeLocks, signal: 'SIGTERM' },
+  'lock-raft-numbered': { ...service('lock', 'raft', { size: 3 }), write: writeProclamations, signal: 'SIGKILL' },
+  'lock-zab-saved': { ...service('lock', 'zab'), write: writeProclamationsBackup, signal: 'SIGTERM' },
   'health-zab-catalog': { ...service('health', 'zab'), write: writeCatalog, signal: 'SIGKILL' },
   'table-raft-items': { ...service('table', 'raft'), write: writeTables, signal: 'SIGTERM' },
   'table-zab-export': { ...service('table', 'zab'), write: writeExport, signal: 'SIGTERM' },
@@ -26,10 +31,11 @@ export const dataSets = {
   },
   embedded: { ...program('../counter.mjs'), write: writeCounter, signal: 'SIGKILL' },
   'shop-mutations': { ...program('../shop.mjs', 'journal', 'first'), write: writeMutations, signal: 'SIGKILL' },
-  'hotel-journal': hotel('journal'),
-  'hotel-lines': hotel('lines'),
-  'hotel-moved': hotel('moved'),
-  'hotel-blank': hotel('blank'),
+  'shop-guessed': { ...program('../shop.mjs', 'lines'), write: writeGuess, signal: 'SIGKILL' },
+  ...ofEachKind('hotel', ['journal', 'lines', 'moved', 'blank'], writeHotel),
+  ...ofEachKind('motel', ['journal', 'lines', 'renamed'], writeMotel),
+  ...ofEachKind('queue', ['commands', 'mutations'], writeQueue),
+  ...ofEachKind('own-protocol', ['solo', 'trio'], writeOwnProtocol),
   'nodes-multi-paxos-spaces': { ...program('../nodes.mjs', '8'), write: writeSpaces, signal: 'SIGKILL' },
 };
 
@@ -54,10 +60,12 @@ function program(...words) {
   return { command: 'node', urls: ['http://127.0.0.1:25010'], members: [words] };
 }
 
-function hotel(kind) {
-  return {
-    ...program('../hotel.mjs', kind, 'first'),
-    write: (url, restart) => writeHotel(kind, url, restart),
+/** These programs take their kind, and `first` while they write. */
+function ofEachKind(name, kinds, write) {
+  const dataSet = (kind) => ({
+    ...program(`../${name}.mjs`, kind, 'first'),
+    write: async (url, restart) => ({ members: [[`../${name}.mjs`, kind]], ...(await write(kind, url, restart)) }),
     signal: 'SIGKILL',
-  };
+  });
+  return Object.fromEntries(kinds.map((kind) => [`${name}-${kind}`, dataSet(kind)]));
 }

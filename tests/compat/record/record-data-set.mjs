@@ -22,8 +22,9 @@ export async function recordDataSet(name, folder) {
 async function writeArchive({ write, signal, ...cluster }, archive) {
   const { command, members, urls } = cluster;
   const running = await Promise.all(members.map((flags, i) => startMember(command, flags, urls[i])));
-  const restart = async (flags) => {
+  const restart = async (flags, whileStopped = () => {}) => {
     await running[0].stop('SIGKILL');
+    whileStopped();
     running[0] = await startMember(command, flags, urls[0]);
   };
   const { questions, unstored, files, ...fields } = await write(urls[0], restart);

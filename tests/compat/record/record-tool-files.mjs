@@ -9,7 +9,9 @@ import { planOf, protocolNamed } from '@quorate/sim';
 /** The arguments of quorate-bench for each result. Add a study whose format is new or has changed; its figures need not mean anything. */
 const benchResults = {
   'result.json': 'calibrate --quick --directory .',
-  'calls.json': 'compare --config ../calls.config.mjs --protocols raft --simulated --failover-trials 1',
+  'calls.json': 'compare --config ../calls.config.mjs --protocols raft --simulated --failover-trials 1 --load-steps 0',
+  'load.json':
+    'compare --simulated --config ../load.config.mjs --protocols raft,zab --failover-trials 1 --load-steps 1 --bandwidth 1 --hang-timeout 100',
 };
 
 /** Add a link for each new setting, fault or lesson of the playground. */

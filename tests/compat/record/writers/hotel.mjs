@@ -43,5 +43,5 @@ export async function writeHotel(kind, url, restart) {
   if (state === edited) await must(url, execute('note', { key: 'late' }));
   const notes = [...state.notes, 'new'];
   next.push([execute('note', { key: 'new' }), { reply: notes.length }], showing('/health', { ...state, notes }));
-  return { members: [['../hotel.mjs', kind]], questions: [], next };
+  return { questions: [], next };
 }
