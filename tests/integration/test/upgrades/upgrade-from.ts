@@ -13,12 +13,12 @@ import { table } from '../contract/subjects/table.ts';
 import { moveToRocksdb } from '../engine/move-to-rocksdb.ts';
 import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 import { protocols } from '../fixtures/operated-cluster.ts';
-import { editAfterUpgrade } from './edited-initial.ts';
 import { upgradeToCommandIds } from './embedded-members.ts';
 import { replayByItsRules } from './plain-rules.ts';
 import { repairUnderOlderLeader } from './repair-under-older-leader.ts';
 import { changeProtocolWithRelease } from './protocol-change-with-release.ts';
-import { firstWithMutations, lastWithoutFeatures, newestRelease } from './releases.ts';
+import { newestRelease } from './releases.ts';
+import { upgradeMembersUnderLoad, upgradeNodesUnderLoad } from './under-load/upgrade-under-load.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const subjects = [kv, lock, health, table, embeddedNode];
@@ -30,17 +30,11 @@ const withoutRocksdb = new Set(['4ab447f']);
 const lastWithoutCommandIds = 'c9a6ab8';
 const firstWithRepairs = 'c9a6ab8';
 
-/** Returns the release from which CI upgrades a cell. Each subject meets Preview 5 on one protocol, and the newest release on the others. */
-function releaseInCi({ subject, protocol }: Cell): string {
-  return protocol === protocols[subjects.indexOf(subject) % protocols.length] ? lastWithoutFeatures : newestRelease;
-}
-
 /**
- * Defines the tests that mix this checkout with a release which has all four services. CI runs a test with one release, and the nightly
- * tier runs it with all others.
+ * Defines the tests that mix this checkout with a release which has all four services. CI runs them with the newest release, whose rolling
+ * upgrade is promised, and the nightly tier with the others.
  */
-export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
-  const isInTier = (ciRelease: string): boolean => tier === (release === ciRelease ? 'ci' : 'nightly');
+export function testUpgradeFrom(release: string): void {
   describe.skipIf(lacksRelease(release))(`beside members of ${release}`, () => {
     let built: Awaited<ReturnType<typeof buildRelease>>;
     const inRelease = (path: string) => join(built.root, relative(root, path));
@@ -52,26 +46,21 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
       return built.remove;
     });
 
-    test.each(cells.filter((cell) => isInTier(releaseInCi(cell))))(
-      '$subject.name keeps every write in an upgrade with a rollback, with $protocol',
-      (cell) => upgradeWithRollback(cell, inRelease(cell.subject.launch.program)),
+    describe.runIf(release === newestRelease).each(protocols)('under load, with %s', (protocol) => {
+      test('embedded members with commands and ids apply each write once', () => upgradeMembersUnderLoad(built.root, protocol));
+      test('nodes with a group and a space apply each write once', () => upgradeNodesUnderLoad(built.root, protocol));
+    });
+
+    test.each(cells)('$subject.name keeps every write in an upgrade with a rollback, with $protocol', (cell) =>
+      upgradeWithRollback(cell, inRelease(cell.subject.launch.program)),
     );
 
-    test.runIf(isInTier(newestRelease) && !withoutRocksdb.has(release))(
-      'its tables on RocksDB keep every write in an upgrade with a rollback',
-      async () => {
-        const onRocksdb = { flags: ['--engine=rocksdb'] };
-        await upgradeWithRollback({ subject: table, protocol: 'raft' }, inRelease(table.launch.program), onRocksdb);
-      },
-    );
+    test.runIf(!withoutRocksdb.has(release))('its tables on RocksDB keep every write in an upgrade with a rollback', async () => {
+      const onRocksdb = { flags: ['--engine=rocksdb'] };
+      await upgradeWithRollback({ subject: table, protocol: 'raft' }, inRelease(table.launch.program), onRocksdb);
+    });
 
-    test.runIf(isInTier(lastWithoutFeatures))('a plain state replays by the rules of that release, or offers them', () =>
-      replayByItsRules(built.root),
-    );
-
-    test.runIf(release === firstWithMutations && tier === 'ci')('the initial of its data may be edited', () =>
-      editAfterUpgrade(built.root),
-    );
+    test('a plain state replays by the rules of that release, or offers them', () => replayByItsRules(built.root));
 
     test.runIf(release === lastWithoutCommandIds)(
       'embedded members fence their tasks at once, and take command ids after the upgrade',
@@ -88,15 +77,13 @@ export function testUpgradeFrom(release: string, tier: 'ci' | 'nightly'): void {
     );
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
-    test.runIf(isInTier(newestRelease))('its table service moves to RocksDB node by node under traffic', () =>
-      moveToRocksdb('raft', inRelease(table.launch.program)),
-    );
+    test('its table service moves to RocksDB node by node under traffic', () =>
+      moveToRocksdb('raft', inRelease(table.launch.program)));
 
-    test.runIf(isInTier(newestRelease))('it opens a directory with .gitignore files, and removes a dead lock', () =>
-      openNewDirectory(inRelease(kv.launch.program)),
-    );
+    test('it opens a directory with .gitignore files, and removes a dead lock', () =>
+      openNewDirectory(inRelease(kv.launch.program)));
 
-    test.runIf(isInTier(newestRelease))('the tables that it has stored are salvaged', async () => {
+    test('the tables that it has stored are salvaged', async () => {
       const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
       await first.serve({ program: inRelease(table.launch.program) });
       await table.prepare?.(first);

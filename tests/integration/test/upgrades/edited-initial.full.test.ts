@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { defineState, openMember } from '@quorate/server';
-import { expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../../../../packages/server/test/fixtures/member.ts';
+import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 
 interface Users {
   users: Record<string, number>;
@@ -12,8 +13,12 @@ interface Users {
 const mutations = { drop: (state: Users) => delete state.users['admin'], add: (state: Users) => (state.users['ann'] = 1) };
 const patient = { timeoutMs: 30_000 };
 
-/** Edits the `initial` of data that a release with mutations has written, and lets that release read this checkout's data. */
-export async function editAfterUpgrade(releaseRoot: string): Promise<void> {
+/** Preview 6 is the only release whose patches build on an `initial` that it has not stored. */
+const release = '247955c';
+
+test.skipIf(lacksRelease(release))('the initial of the data of Preview 6 may be edited', async () => {
+  const { root: releaseRoot, remove } = await buildRelease(release);
+  onTestFinished(remove);
   const old = (await import(pathToFileURL(join(releaseRoot, 'packages/server/dist/index.js')).href)) as {
     openMember: typeof openMember;
   };
@@ -40,4 +45,4 @@ export async function editAfterUpgrade(releaseRoot: string): Promise<void> {
   }
   await run(openMember, 'new', { users: { admin: 1 } }, 'add');
   expect(await run(old.openMember, 'new', { users: { admin: 1 } }, 'drop')).toEqual({ users: { ann: 1 } });
-}
+});
