@@ -10,6 +10,8 @@ import { closable } from './disposal.ts';
 import type { Closable } from './disposal.ts';
 import type { Execute } from './state/execute.ts';
 import { decodeReply, encodeCommand, wholeState } from './state/plain-machine.ts';
+import { NewObjects } from './state/mutations/draft/new-objects.ts';
+import { unstatedVersions } from './state/shape/stated-versions.ts';
 import { parseWhole } from './state/shape/whole-reads.ts';
 import type { StateDefinition } from './state/state-definition.ts';
 import { TimeSlices } from './changes/time-slices.ts';
@@ -79,6 +81,8 @@ export function connect(urls: string | readonly string[], given?: ConnectOptions
   for (const name of ['endpoints', 'codec'])
     if ((options as Record<string, unknown>)[name] !== undefined)
       throw argumentError(`connect has no option "${name}". Remove it, or call createClient.`);
+  const unstated = unstatedVersions(state as object | undefined);
+  if (unstated !== undefined) throw argumentError(`connect: ${unstated}.`);
   const client = createClient({ ...options, endpoints: splitUrls(urls), codec: runtimeCodec });
   return bytes ? closable(client) : stateClientOf(client, options, state as object | undefined);
 }
@@ -113,7 +117,7 @@ function stateClientOf(
     read: async (look, options) => {
       if (typeof look !== 'function') return decodeResult(await read(encodeQuery(look, 'look'), options)) as never;
       const text = await fetchState(options);
-      return slices.run(() => look(decodeState(text)));
+      return slices.run(() => selectFrom(decodeState(text), look));
     },
     watch: (selector, options) =>
       typeof selector === 'function'
@@ -126,6 +130,12 @@ function stateClientOf(
       return client.close();
     },
   } satisfies Omit<StateClient<unknown, unknown, unknown>, keyof Closable>);
+}
+
+/** The selector owns the state that a client has fetched, and may change it or return it, so it gets no view. */
+function selectFrom<Result>(state: object, look: (state: object) => Result): Result {
+  const objects = new NewObjects();
+  return objects.during(() => look(objects.add(state) as object));
 }
 
 function asJson(decode: (bytes: Uint8Array) => unknown, answer: Uint8Array): unknown {

@@ -17,6 +17,7 @@ import { announcedRules, preferenceProblems } from '@quorate/replica/internal';
 import { selfRepairRule } from '../repair/repair-options.ts';
 import type { SelfRepairOptions } from '../repair/repair-options.ts';
 import { plainProblem } from '../state/plain-data.ts';
+import { unstatedVersions } from '../state/shape/stated-versions.ts';
 import type { StateDefinition } from '../state/state-definition.ts';
 import { reportIgnoredOptions } from './ignored-options.ts';
 import { queryProblems } from '../queries/plain-reads.ts';
@@ -303,6 +304,8 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
   contradictions(state) {
     const problem = plainProblem(state.initial, 'state');
     const problems = problem === undefined ? [] : [`${problem.replace('state', 'state.initial')} (only JSON values are allowed)`];
+    const unstated = unstatedVersions(state);
+    if (unstated !== undefined) problems.push(unstated);
     if ((state.initialVersion ?? 1) > (state.version ?? 1)) problems.push('state.initialVersion must not exceed state.version');
     if ((state.minVersion ?? 1) > (state.version ?? 1)) problems.push('state.minVersion must not exceed state.version');
     if ((state.minVersion ?? 1) > 1 && state.runsOnLeader !== true)

@@ -1,9 +1,12 @@
 import { decodeText } from '@quorate/interface';
 import { fieldsOf, isPromise } from '@quorate/interface/internal';
-import type { Patches, Shape } from '@quorate/replica/internal';
+import type { Patches } from '@quorate/replica/internal';
 import type { Timed } from '../state/deploys/plain-deploys.ts';
+import { directStore } from '../state/mutations/patches/store.ts';
 import { plainProblem } from '../state/plain-data.ts';
 import { Views } from '../state/read-only.ts';
+import { refusingLost } from '../state/shape/lost-fields.ts';
+import type { StateShape } from '../state/shape/state-shape.ts';
 import { encodeQueryAnswer, isQuery } from './query-messages.ts';
 import type { QueryAnswer } from './query-messages.ts';
 import type { Queries, QueryStamp } from './query-types.ts';
@@ -15,7 +18,7 @@ interface ReadParts<State> {
   readonly timed: Timed;
   readonly describe: (error: unknown) => string;
   readonly patches: Pick<Patches, 'callLimit' | 'history'>;
-  readonly shape: Pick<Shape, 'versionProblem'>;
+  readonly shape: Pick<StateShape, 'versionProblem' | 'lostFields'>;
 }
 
 /** Says what a read asks for. Any other request gets an empty reply, and serves only as a read barrier. */
@@ -74,6 +77,7 @@ export class PlainReads<State extends object> {
     const { meter } = views;
     try {
       const [state, stamp] = this.#parts.current();
+      views.onMissing = refusingLost(this.#parts.shape.lostFields(), state, directStore);
       const result = this.#parts.timed('query', type as string, () => run(views.of(state) as State, query as never, stamp));
       // The caller is told of the promise below. Unhandled, its rejection would end the member's process.
       if (isPromise(result)) result.then(undefined, () => undefined);

@@ -1,6 +1,9 @@
 import { argumentError } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import { typeOf, unknownType, withCommandTypes } from './deploys/command-checks.ts';
+import type { Definition } from './shape/program-initial.ts';
+import { unstatedVersions } from './shape/stated-versions.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 import { queryProblems } from '../queries/plain-reads.ts';
 import type { Queries, WithOptionalTime } from '../queries/query-types.ts';
@@ -60,10 +63,16 @@ export interface MutationsDefinition<State extends object, H extends VersionedHa
   readonly mutations: H;
 }
 
+const optionNames = (
+  'name initial mutations commands queries prepare version minVersion initialVersion upgrade ' +
+  'trial runsOnLeader compareStates usesTime undefinedInOldEntries'
+).split(' ');
+
 /**
  * Defines a state whose commands are objects with a `type`, each with its own fields and reply. `execute` then checks the fields
  * and returns the reply's type. An unknown type is refused before it is replicated, with `E_STATE_MACHINE` and the
- * outcome `not-applied`. Throws `E_USAGE` unless `mutations` or `commands` is an object of functions.
+ * outcome `not-applied`. Throws `E_USAGE` unless `mutations` or `commands` is an object of functions, for an unknown option, and
+ * if a state with mutations has a `version` above 1 without `minVersion` and `initialVersion`.
  *
  * @example
  * ```ts
@@ -84,22 +93,24 @@ export function defineState<State extends object, H extends VersionedHandlers<St
   definition: CommandsDefinition<State, H, Q> | MutationsDefinition<State, H, Q>,
 ): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q & WithOptionalTime<Q>> {
   const handlers = handlersOf<State>(definition);
+  checkOptionNames('defineState', definition, optionNames);
   const handlerOf = (command: unknown): Handlers<State>[string] => {
     const type = typeOf(command);
     const handler = handlers.get(type);
     if (handler !== undefined) return handler;
     throw unknownType(type, handlers.keys());
   };
-  const [problem] = queryProblems(definition.queries);
-  if (problem !== undefined) throw argumentError(`defineState: ${problem}.`);
   const {
     commands: _commands,
     mutations,
     ...others
   } = definition as CommandsDefinition<State, H, Q & WithOptionalTime<Q>> & { readonly mutations?: H };
+  const kind = mutations === undefined ? {} : { runsOnLeader: true };
+  const problem = queryProblems(definition.queries)[0] ?? unstatedVersions({ ...others, ...kind } as Partial<Definition>);
+  if (problem !== undefined) throw argumentError(`defineState: ${problem}.`);
   return {
     ...others,
-    ...(mutations !== undefined && { runsOnLeader: true }),
+    ...kind,
     prepare(command) {
       handlerOf(command);
       return definition.prepare === undefined ? command : definition.prepare(command);

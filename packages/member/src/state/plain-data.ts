@@ -90,6 +90,8 @@ function problemInObject(object: object, kind: PlainKind, inside: Traversal): st
  */
 export function isPlain(value: object): boolean {
   const prototype = prototypeOf(value);
+  // `Array.prototype` is a list itself, as is what stands in for it during a mutation.
+  if (Array.isArray(value) && Array.isArray(prototype)) return true;
   const root = Array.isArray(value) && prototype !== null ? prototypeOf(prototype) : prototype;
   return root === null || prototypeOf(root) === null;
 }

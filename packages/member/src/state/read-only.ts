@@ -2,6 +2,8 @@ import { argumentError, ConsensusError } from '@quorate/interface';
 import { type Application, applicationKey, type Patches } from '@quorate/replica/internal';
 import { absent, fasterScan, type Items, itemsKey } from './list-scans.ts';
 import { CallMeter } from './memory/call-meter.ts';
+import { inheritedValue } from './mutations/draft/new-objects.ts';
+import type { OnMissing } from './shape/lost-fields.ts';
 import { notedVersion, withVersion } from './shape/version-of.ts';
 
 /** The heap of a proxy, and of its entry in a map that is growing. */
@@ -25,6 +27,7 @@ export function readOnly<T extends object>(state: T, machine?: object): T {
 /** The views of one read. Each object has exactly one view, so that `===` and `indexOf` work on views. */
 export class Views {
   readonly meter: CallMeter;
+  onMissing: OnMissing | undefined;
   /** Only patches guarantee that no object is in two places. */
   readonly #isTree: boolean;
   readonly #byObject = new Map<object, object>();
@@ -83,9 +86,13 @@ class ViewHandler implements ProxyHandler<object> {
 
   get(target: object, key: string | symbol): unknown {
     const value = (target as Record<string | symbol, unknown>)[key];
+    if (isInherited(target, key, value)) return undefined;
     if (typeof value === 'object') return this.views.ofProperty(target, key, value);
     if (typeof value === 'function') return fasterScan(value);
-    return typeof key === 'symbol' && key === itemsKey ? this.views.itemsOf(target) : value;
+    if (value !== undefined) return value;
+    if (Array.isArray(target)) return key === itemsKey ? this.views.itemsOf(target) : undefined;
+    if (typeof key === 'string') this.views.onMissing?.(target, key);
+    return inheritedValue(key);
   }
 
   getOwnPropertyDescriptor(target: object, key: string | symbol): PropertyDescriptor | undefined {
@@ -95,8 +102,14 @@ class ViewHandler implements ProxyHandler<object> {
 
   /** A property that is `undefined` counts as absent, although a large state keeps it until its next sweep. */
   has(target: object, key: string | symbol): boolean {
-    return Reflect.get(target, key) !== undefined;
+    const value: unknown = Reflect.get(target, key);
+    return value !== undefined && !isInherited(target, key, value);
   }
+}
+
+/** True for a name such as `constructor`, which an object has from its prototype. Lists keep their methods. */
+function isInherited(target: object, key: string | symbol, value: unknown): boolean {
+  return (typeof value === 'function' || key === '__proto__') && !Array.isArray(target) && !Object.hasOwn(target, key);
 }
 
 class ListHandler extends ViewHandler {

@@ -12,11 +12,14 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    * are. With commands it identifies the data like `name`, so a directory or peer with a different initial state is refused (`E_SERVICE`).
    */
   readonly initial: State;
-  /** The version whose shape `initial` has, at most `version`. A new cluster runs only the later steps of `upgrade`. Default 1. */
+  /**
+   * The version whose shape `initial` has, at most `version`. A new cluster runs only the later steps of `upgrade`. A state with mutations and a
+   * `version` above 1 must state it (`E_USAGE`). Otherwise the default is 1.
+   */
   readonly initialVersion?: number;
   /**
    * The oldest version whose shape this program's mutations, queries and selectors can handle, at most `version`. Until it is active, their
-   * calls fail with `E_VERSION` and `not-applied`. It needs mutations. Default 1.
+   * calls fail with `E_VERSION` and `not-applied`. It needs mutations, and must be stated if their `version` is above 1 (`E_USAGE`).
    */
   readonly minVersion?: number;
   /**
@@ -61,8 +64,8 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    */
   upgrade?(state: State, version: number): void;
   /**
-   * What becomes of `undefined` properties in the log entries of Previews 1 to 5: Previews 1 to 4 kept them. Default: `delete`, with a
-   * warning if that may change what such an entry did.
+   * What becomes of `undefined` properties in the log entries of Previews 1 to 5: Previews 1 to 4 kept them. Without it they are deleted,
+   * and the member stops with `E_VERSION` if that may change what such an entry did.
    */
   readonly undefinedInOldEntries?: 'keep' | 'delete';
 }

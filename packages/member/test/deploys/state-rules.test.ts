@@ -16,20 +16,19 @@ const stamp = { index: 1, ordinal: 1, clusterMs: 0, wallMs: 0 };
 function opened(options: object, context: Partial<ApplicationContext> = {}) {
   const machine = plainMachine({ ...seats, ...options });
   const application = Reflect.get(machine, applicationKey) as Application;
-  const warnings: string[] = [];
   const defaults = {
     now: () => 0,
     recordCall: () => undefined,
     allHavePreview5: () => true,
     mayPredatePreview5: () => true,
-    warn: (text: string) => void warnings.push(text),
+    versionError: (text: string) => new Error(text),
   };
   application.attach({ ...defaults, ...context } as ApplicationContext);
   const run = (age: 'old' | 'new', ...commands: string[]): void => {
     for (const bytes of commands.map((command) => encodeText(JSON.stringify(command.split(' ')))))
       machine.apply(age === 'old' ? bytes : (machine.prepare?.(bytes, stamp) ?? bytes), stamp, { awaited: false } as never);
   };
-  return { machine, application, warnings, run };
+  return { machine, run };
 }
 
 function copy(from: StateMachine, to: StateMachine): void {
@@ -39,23 +38,20 @@ function copy(from: StateMachine, to: StateMachine): void {
 }
 
 describe('entries of an unknown release', () => {
-  it('cause one warning if they follow a deletion, and keep the log', () => {
-    const { run, warnings, application } = opened({});
+  it('stop the member if they follow a deletion', () => {
+    const { run } = opened({});
     run('old', 'book z', 'free a');
-    expect(application.needsLog()).toBe(false);
-    run('old', 'book a', 'book a');
-    expect(warnings).toEqual([expect.stringMatching(/undefined property "a".*undefinedInOldEntries/u)]);
-    expect(application.needsLog()).toBe(true);
+    expect(() => run('old', 'free z')).toThrow(/undefined property "a".*undefinedInOldEntries/u);
   });
 
   it.each([
     ['old', { undefinedInOldEntries: 'delete' }, {}],
     ['old', {}, { mayPredatePreview5: () => false }],
     ['new', {}, {}],
-  ] as const)('cause none if the rule is known (%#)', (age, options, context) => {
-    const { run, warnings, machine } = opened(options, context);
+  ] as const)('are applied if the rule is known (%#)', (age, options, context) => {
+    const { run, machine } = opened(options, context);
     run(age, 'free a', 'book a');
-    expect([machine.state(), warnings]).toEqual([{}, []]);
+    expect(machine.state()).toEqual({});
   });
 
   it('get the older rule up to the first marked command, across snapshots', () => {

@@ -97,7 +97,14 @@ describe.each(protocols)('mutations on %s', (_, core) => {
     await cluster.lead('a');
     const list = [await cluster.send('b', draw)];
     const upgrade = (state: Notes) => state.list.unshift(Object.freeze({ upgraded: true }));
-    const next = defineState({ ...base, version: 2, upgrade, mutations: { add: functions.add } });
+    const next = defineState({
+      ...base,
+      version: 2,
+      minVersion: 1,
+      initialVersion: 1,
+      upgrade,
+      mutations: { add: functions.add },
+    });
     cluster.crash('b');
     await cluster.open('b', { state: next });
     list.push(await cluster.send('b', draw));

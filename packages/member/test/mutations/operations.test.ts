@@ -48,7 +48,16 @@ it.each(['a', 'c'])('the leader a runs mutations on the state that %s has impose
   // The trial would refuse an upgrade that differs between members, so this upgrade differs only once it is active.
   const ownerAt = (name: string) => (cluster.get(name).status().machine.versionInForce > 1 ? name : '');
   for (const name of 'abc')
-    await cluster.deploy({ ...notes, version: 2, upgrade: (state: { owner: string }) => (state.owner = ownerAt(name)) }, [name]);
+    await cluster.deploy(
+      {
+        ...notes,
+        version: 2,
+        minVersion: 1,
+        initialVersion: 1,
+        upgrade: (state: { owner: string }) => (state.owner = ownerAt(name)),
+      },
+      [name],
+    );
   await cluster.world.until(() => cluster.get(source).status().divergence !== undefined);
   await cluster.lead('a');
   const stop = cluster.load('b', () => ({ type: 'add' }));

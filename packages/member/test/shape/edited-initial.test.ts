@@ -127,12 +127,28 @@ test('an initial state that exceeds a command works, and may be edited', async (
   expect(await cluster.send('a', add)).toBe(2);
 });
 
-test('a changed kind of value is reported at the start', async () => {
-  const cluster = await started(shop({ total: 0, box: { orders: [] } }), raft, ['a']);
-  await cluster.deploy(shop({ total: 0, box: { orders: {} } }));
-  expect(cluster.warnings).toEqual([
-    expect.stringMatching(/^state\.box\.orders .* an object in initial, but a list .* initialVersion/u),
-  ]);
+test.each([
+  [{}, [], {}],
+  [long, [], {}],
+  [{}, 0, ''],
+])('calls are refused until a version converts a value whose kind was edited (%#)', async (more, before, after) => {
+  const cluster = await started(shop({ total: 0, ...more, box: { orders: before } }), raft, ['a']);
+  const edited = { total: 0, ...more, box: { orders: after } };
+  await cluster.deploy(shop(edited));
+  const refusal = {
+    code: 'E_VERSION',
+    message: expect.stringMatching(/state\.box\.orders .* in initial, but .* initialVersion/u),
+  };
+  for (const call of [() => cluster.send('a', add), () => cluster.states()]) await expect(call()).rejects.toMatchObject(refusal);
+  await cluster.deploy(shop(edited, { version: 2, initialVersion: 2, upgrade: ({ box }) => void (box.orders = after) }));
+  expect(await cluster.states()).toEqual([{ ...edited, total: 1 }]);
+});
+
+test('a value whose kind a mutation has changed survives an edit of another field', async () => {
+  const cluster = await started(shop({ total: 0, owner: false }), raft, ['a']);
+  await cluster.send('a', { type: 'set', path: 'owner', value: { name: 'ann' } });
+  await cluster.deploy(shop({ total: 0, owner: false, limit: 5 }));
+  expect(await cluster.states()).toEqual([{ total: 1, owner: { name: 'ann' }, limit: 5 }]);
 });
 
 test('a program with commands cannot join with another initial state', async () => {

@@ -1,8 +1,9 @@
 import { raft } from '@quorate/raft';
 import { describe, expect, test } from 'vitest';
+import { defineState } from '../../src/index.ts';
 import { protocols, times } from '../fixtures/cluster.ts';
 import { Deployed } from '../fixtures/deploys.ts';
-import { add, local, shop, started } from './shop.ts';
+import { add, functions, local, shop, started } from './shop.ts';
 
 const rename = (state) => {
   state.count ??= state.total;
@@ -57,10 +58,10 @@ test('a new cluster whose upgrade is refused serves the old version', async () =
   expect([await cluster.send('b', add), cluster.errors]).toEqual([1, [expect.stringContaining('in two runs')]]);
 });
 
-test('a lone member only warns of an upgrade that differs', async () => {
+test('a lone member refuses an upgrade that differs', async () => {
   const cluster = await started(shop({ total: 0 }), raft, ['a']);
   await cluster.deploy(random);
-  expect([cluster.versions(), cluster.errors, cluster.warnings]).toEqual([[2], [], [expect.stringContaining('in two runs')]]);
+  expect([cluster.versions(), cluster.errors, cluster.warnings]).toEqual([[1], [expect.stringContaining('in two runs')], []]);
 });
 
 test('upgrade finds the new fields of its own deploy, and a field that it deletes stays deleted', async () => {
@@ -95,13 +96,28 @@ test('initialVersion must not exceed version', async () => {
   );
 });
 
-test('a renaming without initialVersion loses nothing, and is reported', async () => {
+test('a renaming with too low an initialVersion is refused, and loses nothing', async () => {
   const cluster = await started(shop({ total: 0 }), raft, ['a']);
   await cluster.deploy(shop({ count: 0 }, { version: 2, upgrade: rename }));
-  expect([await cluster.states(), cluster.warnings]).toEqual([
-    [{ count: 1 }],
-    [expect.stringContaining('Set initialVersion: 2')],
-  ]);
+  await cluster.send('a', add);
+  expect([await cluster.states(), cluster.errors]).toEqual([[{ total: 2 }], [expect.stringContaining('Set initialVersion: 2')]]);
+  await cluster.deploy(shop({ count: 0 }, { version: 2, initialVersion: 2, upgrade: rename }));
+  expect(await cluster.states()).toEqual([{ count: 2 }]);
+});
+
+test.each([{}, { minVersion: 2 }, { initialVersion: 2 }])('mutations with a version and only %j are refused', async (stated) => {
+  const refusal = { code: 'E_USAGE', message: expect.stringMatching(/minVersion is the oldest.*initialVersion is the version/u) };
+  const given = { name: 'shop', initial: {}, mutations: functions };
+  const state = { ...defineState(given), version: 2, ...stated };
+  const cluster = new Deployed({ state }, ['a']);
+  expect(() => defineState({ ...given, version: 2, ...stated })).toThrow(expect.objectContaining(refusal));
+  await expect(cluster.start()).rejects.toMatchObject(refusal);
+  expect(() => cluster.connect(['a'], { state })).toThrow(expect.objectContaining(refusal));
+});
+
+test('defineState names the option that was meant', () => {
+  const given = { name: 'shop', initial: {}, mutations: functions, minVerison: 1 };
+  expect(() => defineState(given)).toThrow(/unknown option minVerison.*meant to be minVersion/u);
 });
 
 test('a new field beside a new version is there before that version is active', async () => {

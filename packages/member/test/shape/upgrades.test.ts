@@ -24,13 +24,13 @@ describe('an object of the program that upgrade assigns', () => {
   });
 
   test.each([
-    ['a constant', { hits: 0 }, [expect.stringContaining('into the state, at state.stats.inner.')]],
-    ['a frozen constant', Object.freeze({ hits: 0 }), []],
-  ])('is reported for commands if it is %s that can change', async (_, inner, warnings) => {
+    ['a constant', { hits: 0 }, 1, [expect.stringContaining('into the state, at state.stats.inner.')]],
+    ['a frozen constant', Object.freeze({ hits: 0 }), 2, []],
+  ])('is refused for commands only if it can change: %s', async (_, inner, version, errors) => {
     const first = { name: 'shop', initial: { total: 0 }, commands: functions };
     const cluster = await started(defineState(first), raft, ['a']);
     await cluster.deploy(defineState({ ...first, version: 2, upgrade: (state) => void (state.stats = { inner }) }));
-    expect([cluster.versions(), cluster.warnings]).toEqual([[2], warnings]);
+    expect([cluster.versions(), cluster.errors]).toEqual([[version], errors]);
   });
 });
 
@@ -136,11 +136,33 @@ test.each([
   await expect(new Deployed({ state }, ['a']).start()).rejects.toThrow(message);
 });
 
-test('a new cluster reports an upgrade that reads a field of the shape before its initial', async () => {
+test('a new cluster refuses an upgrade that reads a field of the shape before its initial', async () => {
   const upgrade = (state) => void (state.count = state.total);
   const cluster = await new Deployed({ state: shop({ count: 0 }, { version: 2, upgrade }) }, ['a']).start();
-  await cluster.states();
-  expect(cluster.warnings).toEqual([expect.stringMatching(/reads state\.total.*set initialVersion: 2/u)]);
+  expect(await cluster.states()).toEqual([{ count: 0 }]);
+  expect(cluster.errors).toEqual([expect.stringMatching(/reads state\.total.*set initialVersion: 2/u)]);
+});
+
+test.each([
+  ['keeps its name', { mail: { retries: 3 }, push: {} }, (old) => old, 'push'],
+  ['keeps its name, while the sibling goes', { push: {} }, ({ push }) => ({ push }), 'push'],
+  ['is renamed too', { mail: { retries: 3 }, app: {} }, ({ mail, push }) => ({ mail, app: push }), 'app'],
+])('a new field with the key of a sibling gets its default in an object that moves and %s', async (_, moved, move, name) => {
+  const cluster = await started(shop({ total: 0, settings: { mail: { retries: 3 }, push: {} } }), raft, ['a']);
+  const upgrade = (state) => void ([state.config, state.settings] = [move(state.settings), undefined]);
+  const config = { ...moved, [name]: { retries: 5 } };
+  await cluster.deploy(shop({ total: 0, config }, { version: 2, initialVersion: 2, upgrade }));
+  expect([await cluster.states(), cluster.warnings]).toEqual([[{ total: 1, config }], []]);
+});
+
+test('an upgrade may insist on plain objects, and may clone them', async () => {
+  const cluster = await started(shop({ total: 0, box: {} }), raft, ['a']);
+  const upgrade = (state) => {
+    if ([state, state.box].some((part) => Object.getPrototypeOf(part) !== Object.prototype)) throw new TypeError('not plain');
+    state.old = structuredClone(state);
+  };
+  await cluster.deploy(shop({ total: 0, box: { size: 1 } }, { version: 2, initialVersion: 2, upgrade }));
+  expect(await cluster.states()).toEqual([{ total: 1, box: { size: 1 }, old: { total: 1, box: {} } }]);
 });
 
 test('versionOf refuses what no selector has got', () => expect(() => versionOf({})).toThrow(/takes the state that a selector/u));
@@ -182,11 +204,14 @@ describe('a field that was deleted', () => {
     expect(cluster.warnings).toEqual([expect.stringContaining('lacks state.beta')]);
   });
 
-  test('is named before a version that may give it another key', async () => {
+  test('does not come back under the name that a version gives it', async () => {
     const cluster = await started(shop({ total: 0, coupon: 5 }), raft, ['a']);
+    const next = (upgrade) => shop({ total: 0, voucher: 5 }, { version: 2, initialVersion: 2, upgrade });
     await cluster.send('a', drop('coupon'));
-    await cluster.deploy(shop({ total: 0, voucher: 5 }, { version: 2, initialVersion: 2, upgrade: rename('coupon', 'voucher') }));
-    expect(cluster.warnings).toEqual([expect.stringMatching(/lacks state\.coupon,.* set the new field to null/u)]);
+    await cluster.deploy(next(rename('coupon', 'voucher')));
+    expect(cluster.errors).toEqual([expect.stringMatching(/reads state\.coupon, which was deleted.*state\.voucher undefined/u)]);
+    await cluster.deploy(next((state) => void (state.voucher = state.coupon ?? null)));
+    expect(await cluster.states()).toEqual([{ total: 1, voucher: null }]);
   });
 
   test('by a version comes back when an idle state meets a program that adds it again', async () => {
@@ -223,10 +248,17 @@ describe('an upgrade that reads a field of a skipped deploy', () => {
     expect(await local(cluster, 'a')).toEqual({ total: 1, limit: 3, left: 3 });
   });
 
+  test('is refused if it stores that field, although initial no longer has it', async () => {
+    const cluster = await started(shop({ total: 0 }), raft, ['a']);
+    await cluster.deploy(reading((state) => ({ limit: state.limit }), {}));
+    expect(cluster.get('a').status().failedUpgrade?.problem).toMatch(/reads state\.limit.*leaves state\.left\.limit undefined/u);
+  });
+
   test.each([
     ['has the same fallback', reading((state) => state.limit ?? 3), []],
     ['only counts the keys', reading((state) => Object.keys(state).length + (state.limit ? 0 : 0)), []],
-    ['knows no default', reading((state) => state.limit, {}), [expect.stringContaining('reads state.limit')]],
+    ['has its own fallback', reading((state) => state.limit ?? 3, {}), [expect.stringContaining('reads state.limit')]],
+    ['tests for the field', reading((state) => ('limit' in state ? state.limit : 3), {}), []],
   ])('passes if it %s', async (_, next, warnings) => {
     const cluster = await started(shop({ total: 0 }), raft, ['a']);
     await cluster.deploy(next);
@@ -239,19 +271,13 @@ describe('an initialVersion that was not raised for a second migration', () => {
     shop(initial, { version: 3, initialVersion: 2, upgrade: (state, version) => void (version === 3 && step(state)) });
   const atTwo = () => started(shop({ total: 0, lease: 30 }, { version: 2, initialVersion: 2 }), raft, ['a']);
 
-  test('loses no renamed value, and is reported', async () => {
+  test('is refused, and loses no renamed value', async () => {
     const cluster = await atTwo();
     await cluster.deploy(second({ count: 0, lease: 30 }, rename('total', 'count')));
-    expect([await local(cluster, 'a'), cluster.warnings]).toEqual([
-      { count: 1, lease: 30 },
+    expect([await local(cluster, 'a'), cluster.errors]).toEqual([
+      { total: 1, lease: 30 },
       [expect.stringContaining('Set initialVersion: 3')],
     ]);
-  });
-
-  test('is reported if the step converts a default again', async () => {
-    const cluster = await atTwo();
-    await cluster.deploy(second({ total: 0, lease: 30_000 }, (state) => (state.lease *= 1000)));
-    expect(cluster.warnings).toEqual([expect.stringContaining('changes state.lease from 30000 to 30000000')]);
   });
 
   test('is believed if the step leaves the removed field alone', async () => {

@@ -12,10 +12,8 @@ export interface Application {
   readonly commandTypes: readonly string[] | undefined;
   /** The declared types of commands and queries. */
   readonly callTypes: readonly string[];
-  /** True while the operator may want to replay the log in another way, so that no early snapshot may replace the log. */
-  needsLog(): boolean;
-  /** Upgrades a copy of the current state in steps. */
-  tryUpgrade(version: number): Iterator<TrialStep, TrialResult>;
+  /** Upgrades a copy of the current state in steps. With `isWatched`, a further run checks which missing fields `upgrade` reads. */
+  tryUpgrade(version: number, isWatched?: boolean): Iterator<TrialStep, TrialResult>;
   /** Returns the form of a reply that a client's session stores. */
   readonly storedReply: (reply: Uint8Array) => Uint8Array;
   /** Returns the reply to a command that was not run. */
@@ -60,7 +58,7 @@ export interface Shape {
   admits(name: string): boolean;
   /** Describes the edits of `initial` that do not have the effect that they seem to have. Each is returned once in a process. */
   warnings(): readonly string[];
-  /** Says why this program's functions must not see the state, if its version is below `minVersion`. */
+  /** Says why this program's functions must not see the state, if its version is below `minVersion`, or it needs a new version. */
   versionProblem(): string | undefined;
 }
 

@@ -40,7 +40,6 @@ export class DeploySnapshots<M> {
   /** Called for the entry that activates a version, unless the state is still the initial state. */
   activated(index: Index): void {
     this.activatedAt = index;
-    if (this.application.needsLog()) return;
     // A snapshot that fails logs its own error.
     this.parts.snapshots.calls.add(index, Number.POSITIVE_INFINITY, () => undefined);
   }
@@ -81,7 +80,7 @@ export class DeploySnapshots<M> {
     const { apply, snapshots } = this.parts;
     const { patches, shape } = this.application;
     const codeRanAt = patches.hasRunCommands || shape.needsSnapshot ? apply.changedAt : this.activatedAt;
-    return codeRanAt > (snapshots.current?.index ?? 0) && !this.application.needsLog() && patches.failure === undefined;
+    return codeRanAt > (snapshots.current?.index ?? 0) && patches.failure === undefined;
   }
 
   private write(): void {

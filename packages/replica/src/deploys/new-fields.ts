@@ -62,7 +62,7 @@ export class NewFields<M> {
 
   private get needsSnapshot(): boolean {
     const isPossible = this.snapshot === 'not-asked' && this.parts.member.state === 'running';
-    return this.application.shape.needsSnapshot && isPossible && !this.application.needsLog();
+    return this.application.shape.needsSnapshot && isPossible;
   }
 
   /** Called once per turn, before versions and commands are proposed. */

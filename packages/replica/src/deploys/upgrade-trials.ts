@@ -196,15 +196,8 @@ export class UpgradeTrials<M> {
     const { config } = member.roster;
     const problem = results.problem((id) => memberName(config, id));
     if (problem === undefined && results.needsOwnRun) return this.prepare(member.options.self, version, attempt.index);
-    if (problem !== undefined && config.members.length > 1) {
-      // Repeated trials of an upgrade that reads a clock would agree in the end, by chance.
-      return this.fail(member.options.self, version, problem, true);
-    }
-    if (problem !== undefined)
-      member.log(
-        'warn',
-        `version ${version} of ${this.application.name} is activated, but a cluster would refuse it: ${problem}`,
-      );
+    // Repeated trials of an upgrade that reads a clock would agree in the end, by chance.
+    if (problem !== undefined) return this.fail(member.options.self, version, problem, true);
     attempt.outcome = 'passed';
   }
 
@@ -234,9 +227,14 @@ export class UpgradeTrials<M> {
   }
 
   private prepare(asker: MemberId, version: number, index: Index): void {
-    const problem = asker === this.parts.member.options.self ? undefined : this.slow.problem(version);
+    const isOwn = asker === this.parts.member.options.self;
+    const problem = isOwn ? undefined : this.slow.problem(version);
+    // The members' results are compared, so one watched run speaks for all.
+    const isWatched = isOwn && this.attempt?.results.ownRuns === 0;
     const steps: Trial['steps'] =
-      problem === undefined ? this.application.tryUpgrade(version) : { next: () => ({ done: true, value: { problem } }) };
+      problem === undefined
+        ? this.application.tryUpgrade(version, isWatched)
+        : { next: () => ({ done: true, value: { problem } }) };
     this.setTrial({ asker, version, index, steps });
   }
 

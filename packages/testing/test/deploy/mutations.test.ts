@@ -40,7 +40,7 @@ test('a deploy passes although the new code refuses calls until its minVersion i
   const counter = { name: 'counter', initial: { total: 0 }, mutations: { add: (state: { total: number }) => ++state.total } };
   await using cluster = await testCluster({ state: defineState(counter) });
   await cluster.deploy({
-    state: defineState({ ...counter, version: 2, minVersion: 2 }),
+    state: defineState({ ...counter, version: 2, minVersion: 2, initialVersion: 2 }),
     command: () => ({ type: 'add' }),
     commandsPerStep: 8,
   });

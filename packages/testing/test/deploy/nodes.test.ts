@@ -10,7 +10,14 @@ const adding = (factor: number) => ({
 });
 const withCommands = defineState({ ...base, commands: adding(1) });
 const withMutations = defineState({ ...base, mutations: adding(1) });
-const broken = defineState({ ...base, mutations: adding(1), version: 2, upgrade: () => void JSON.parse('') });
+const broken = defineState({
+  ...base,
+  mutations: adding(1),
+  version: 2,
+  minVersion: 1,
+  initialVersion: 1,
+  upgrade: () => void JSON.parse(''),
+});
 const kind = { machine: 'counter' } as const;
 const opening = (counter: typeof withCommands) => (parts: TestNodeParts) =>
   openNode({ ...parts, machines: { counter }, onEvent() {} });
@@ -31,7 +38,16 @@ async function started(counter: typeof withCommands) {
 
 test('a deploy resolves once all groups have the new version, and restarts keep the new code', async () => {
   await using cluster = await started(withMutations);
-  await cluster.roll(defineState({ ...base, mutations: adding(2), version: 2, upgrade: (state) => void (state.total += 100) }));
+  await cluster.roll(
+    defineState({
+      ...base,
+      mutations: adding(2),
+      version: 2,
+      minVersion: 1,
+      initialVersion: 1,
+      upgrade: (state) => void (state.total += 100),
+    }),
+  );
   await cluster.restart('n2');
   expect(await cluster.nodes.n2.group('idle', kind).execute({ type: 'add', amount: 1 })).toBe(103);
   expect(cluster.nodes.n1.status()).toEqual({});
@@ -105,7 +121,14 @@ test('a node with a new field sees it without a replica, and gets a replica of a
 });
 
 test('the first read of a new group sees the newest shape', async () => {
-  const state = defineState({ ...base, mutations: adding(1), version: 2, upgrade: (old) => void (old.total = 100) });
+  const state = defineState({
+    ...base,
+    mutations: adding(1),
+    version: 2,
+    minVersion: 1,
+    initialVersion: 1,
+    upgrade: (old) => void (old.total = 100),
+  });
   await using cluster = await testNodes({ open: opening(state) });
   for (const [name, node] of Object.entries(cluster.nodes))
     expect(await (await node.createGroup(name, kind)).read(({ total }) => total)).toBe(100);
@@ -117,6 +140,7 @@ test('a deploy passes although the new code refuses calls until its minVersion i
     ...base,
     version: 2,
     minVersion: 2,
+    initialVersion: 2,
     mutations: { add: (state, { amount }: { amount: number }, { version }) => (state.total += version < 3 ? amount : 0) },
   });
   await cluster.deploy({

@@ -16,7 +16,7 @@ test('a group survives the loss of a region', async () => {
 
 test('the deploy in the manual runs', async () => {
   const released = { ...counter, runsOnLeader: true };
-  const next = { ...released, version: 2 };
+  const next = { ...released, version: 2, minVersion: 1, initialVersion: 2 };
   await using cluster = await testNodes({ open: (parts) => openNode({ ...parts, machines: { counter: released } }) });
   await cluster.nodes.n1.createGroup('visits', { machine: 'counter' });
   await cluster.deploy({

@@ -23,15 +23,13 @@ export async function replayByItsRules(releaseRoot: string): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'plain-rules-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const members = { n1: `tcp://127.0.0.1:${(await freePorts(1))[0]}` };
-  const warnings: string[] = [];
   const run = async (open: typeof openMember, options: object, seat?: string): Promise<Seats> => {
     const member = await open({
       name: 'n1',
       members,
       directory,
       state: { ...seats, ...options },
-      onEvent: (event) =>
-        void (event.type === 'log' && event.text.includes('undefinedInOldEntries') && warnings.push(event.text)),
+      onFailure: () => undefined,
     });
     // Previews 3 and 4 complain of an undefined property after commands 1, 2 and 4.
     if (seat !== undefined) for (const verb of ['book', 'book', 'free', 'book']) await member.execute([verb, seat], patient);
@@ -40,10 +38,9 @@ export async function replayByItsRules(releaseRoot: string): Promise<void> {
 
   const written = await run(old.openMember, {}, 'a');
   const hasKept = 'a' in written;
-  expect(await run(openMember, {}, 'b')).toEqual({});
-  expect(warnings.splice(0)).toHaveLength(hasKept ? 1 : 0);
+  if (hasKept) await expect(run(openMember, {}, 'b')).rejects.toThrow(/undefinedInOldEntries/u);
+  else expect(await run(openMember, {}, 'b')).toEqual({});
   if (hasKept) expect(await run(openMember, { undefinedInOldEntries: 'keep' })).toEqual(written);
   expect(await run(openMember, {}, 'c')).toEqual(written);
   expect(await run(old.openMember, {})).toEqual(written);
-  expect(warnings).toEqual([]);
 }

@@ -86,7 +86,7 @@ describe.each(Object.entries({ raft, multiPaxos, zab }))('deploys with %s', (pro
       // Even seeds use mutations, which need not keep to the active version.
       const release = (version: number, isBroken = false) =>
         seed % 2 === 0
-          ? { ...fees(version, () => version, { isBroken }), runsOnLeader: true }
+          ? { ...fees(version, () => version, { isBroken }), runsOnLeader: true, minVersion: 1, initialVersion: 1 }
           : fees(version, (stamp) => stamp.version ?? 0, { isBroken });
       const protocols = [protocol === 'zab' ? raft() : zab()];
       const cluster = await testCluster({ state: release(1), core, protocols, seed, onEvent: () => undefined });

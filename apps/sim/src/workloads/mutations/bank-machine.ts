@@ -55,7 +55,7 @@ export function bankMachine(random: () => number, release: Release): BankMachine
   };
   const initial: Bank = { ...emptyBank, ...additions[release.edit ?? 0] };
   if (initialVersion > 1) upgrade(initial);
-  const common = { name: 'bank', initial, initialVersion, version, ...(version > 1 && { upgrade }) };
+  const common = { name: 'bank', initial, initialVersion, minVersion: 1, version, ...(version > 1 && { upgrade }) };
   const state = hasCommands ? defineState({ ...common, commands: functions }) : defineState({ ...common, mutations: functions });
   return checkingReads(plainMachine(state) as BankMachine, release);
 }

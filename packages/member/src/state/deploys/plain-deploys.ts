@@ -48,10 +48,9 @@ export function plainDeploys<State extends object>(
     refusalReply: ({ code, text }) => encodeAnswer({ error: text, refusal: { code } }),
     commandTypes: checks.types && [...checks.types],
     callTypes: [...(checks.types ?? []), ...Object.keys(definition.queries ?? {})],
-    needsLog: () => rules.isInDoubt,
     // A generator looks at the state only at its first step.
-    *tryUpgrade(to) {
-      return yield* tryUpgrade(trialOf(definition, current, patches, to));
+    *tryUpgrade(to, isWatched) {
+      return yield* tryUpgrade(trialOf(definition, current, patches, to), isWatched);
     },
     attach: (given) => void (context = current.shape.context = given),
   };

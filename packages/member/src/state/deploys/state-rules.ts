@@ -20,8 +20,6 @@ type Definition = Pick<StateDefinition<object, never, unknown>, 'name' | 'undefi
  * Previews 1 to 5 marked nothing. Their entries get the rules of Preview 5, unless the definition says otherwise.
  */
 export class StateRules {
-  /** True once a command has followed the deletion of a property that its release may have kept. */
-  isInDoubt = false;
   readonly #definition: Definition;
   readonly #context: () => ApplicationContext | undefined;
   readonly #holes = new UndefinedProperties();
@@ -48,7 +46,7 @@ export class StateRules {
   beforeCommand(command: Uint8Array, stamp: Stamp): void {
     if (this.#named === currentRules) return;
     if (mark.every((byte, i) => command[i] === byte)) this.#named = currentRules;
-    else if (!this.isInDoubt) this.#checkOldEntry(stamp);
+    else this.#checkOldEntry(stamp);
   }
 
   afterCommand(state: object, stamp: Stamp): void {
@@ -75,11 +73,10 @@ export class StateRules {
     const { name, undefinedInOldEntries } = this.#definition;
     const [key, context] = [this.#holes.lastDeleted, this.#context()];
     if (key === undefined || undefinedInOldEntries !== undefined || context?.mayPredatePreview5() !== true) return;
-    this.isInDoubt = true;
-    context.warn(
+    throw context.versionError(
       `entry ${index} of ${name} may not do what it first did, because the undefined property ${JSON.stringify(key.slice(0, 100))} was deleted before it. ` +
-        'Previews 1 to 4 of Quorate kept such properties, and the log does not name its release. Restart the members now, before a snapshot replaces the log, ' +
-        "with undefinedInOldEntries in the state's definition: 'keep' if you have upgraded from Preview 4 or earlier, and 'delete' otherwise.",
+        'Previews 1 to 4 of Quorate kept such properties, and the log does not name its release. Start the members with undefinedInOldEntries ' +
+        "in the state's definition: 'keep' if you have upgraded from Preview 4 or earlier, and 'delete' otherwise. The data was not changed.",
     );
   }
 }

@@ -2,12 +2,14 @@ import { invariant } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import type { CallLimit, RefusalReason } from '@quorate/replica/internal';
 import { CallMeter } from '../memory/call-meter.ts';
+import type { Default } from '../shape/fields.ts';
 import type { KnownFields } from '../shape/known-fields.ts';
+import { refusingLost, valueIn } from '../shape/lost-fields.ts';
 import type { Prelude } from '../shape/prelude.ts';
 import { Overlay } from './patches/overlay.ts';
 import { encodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
-import { applyWrites, type Write } from './patches/writes.ts';
+import { applyWrites, pathText, type Write } from './patches/writes.ts';
 import { type Mutations, type OnBug, type Outcome, refused, runMutation, tooLarge } from './run-mutation.ts';
 
 interface Prepared {
@@ -23,6 +25,7 @@ interface Settings {
   readonly callLimit: CallLimit | undefined;
   readonly preludeFor?: (state: object) => Prelude | undefined;
   readonly knownFields?: () => KnownFields;
+  readonly lostFields?: (known: KnownFields | undefined) => readonly Default[];
   readonly onBug?: OnBug;
 }
 
@@ -54,6 +57,8 @@ export class Chain {
   #prelude: Prelude | undefined;
   /** The known fields that this chain has proposed, which the state may not have yet. */
   #proposedFields: KnownFields | undefined;
+  /** The lost fields that no proposed patch has repaired. */
+  #lost: readonly Default[] = [];
 
   constructor(definition: Mutations, stateOf: () => object, settings: Settings) {
     this.#definition = definition;
@@ -70,6 +75,7 @@ export class Chain {
     const state = this.#stateOf();
     this.#prelude = this.#settings.preludeFor?.(state);
     applyWrites(this.#defaults, state, this.#overlay);
+    this.#lost = this.#settings.lostFields?.(this.#prelude?.shape) ?? [];
     return (this.#known = state);
   }
 
@@ -83,7 +89,9 @@ export class Chain {
     const { name, maxBytes, callLimit, onBug } = this.#settings;
     const [base, id] = [this.#last ?? head, `${name}.${++this.#count}`];
     const meter = new CallMeter('mutation', callLimit);
-    let outcome = runMutation(this.#definition, { state: this.#state, view: this.#overlay, meter, onBug }, command, stamp);
+    const [state, view] = [this.#state, this.#overlay];
+    const onMissing = refusingLost(this.#lost, state, view);
+    let outcome = runMutation(this.#definition, { state, view, meter, onBug, onMissing }, command, stamp);
     let patch = this.#encode(base, id, outcome);
     if (patch.length > maxBytes) {
       outcome = tooLarge(outcome, patch.length, maxBytes);
@@ -158,6 +166,17 @@ export class Chain {
     }
     this.#prepared = this.#prelude = undefined;
     this.#last = id;
+    if (this.#lost.length > 0) this.#forgetRepaired();
+  }
+
+  /** Has the next patch take the marks off the lost fields that are back. This program knows them, so it may delete them again. */
+  #forgetRepaired(): void {
+    const lost = this.#lost.filter(([, path]) => valueIn(this.#state, path, this.#overlay) === undefined);
+    const known = this.#proposedFields ?? this.#settings.knownFields?.();
+    if (lost.length === this.#lost.length || known === undefined) return;
+    const repaired = new Set(this.#lost.filter((field) => !lost.includes(field)).map(([, path]) => pathText(path)));
+    const unattended = known.unattended?.filter((path) => !repaired.has(path));
+    [this.#lost, this.#prelude] = [lost, { shape: { fields: known.fields, unattended }, writes: [], isOptional: true }];
   }
 
   /** Returns the oldest pending patch if it has this id. No other can be applied next. */

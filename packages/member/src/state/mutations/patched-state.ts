@@ -89,6 +89,7 @@ export class PatchedState implements Patches {
       callLimit: this.callLimit,
       onBug: this.#observers.onBug,
       knownFields: () => this.#owner.shape.repeated(),
+      lostFields: (known) => this.#owner.shape.lostFields(known),
       preludeFor: (state) => preludeFor(state, this.#owner.shape),
     });
   }

@@ -5,6 +5,7 @@ import type { CallMeter } from '../memory/call-meter.ts';
 import { plainSize } from '../memory/plain-size.ts';
 import { isStackOverflow } from '../memory/stack-trial.ts';
 import { checkPlain, textOf } from '../plain-values.ts';
+import type { OnMissing } from '../shape/lost-fields.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { recordWrites } from './draft/record-writes.ts';
 import { encodingSize } from './draft/value-sizes.ts';
@@ -38,7 +39,7 @@ const cloneAdvice = ' The state in a mutation is a proxy: copy a part of it with
  */
 export function runMutation(
   definition: Mutations,
-  on: { state: object; view: View; meter: CallMeter; onBug?: OnBug | undefined },
+  on: { state: object; view: View; meter: CallMeter; onBug?: OnBug | undefined; onMissing?: OnMissing | undefined },
   command: unknown,
   stamp: Stamp,
 ): Outcome {
@@ -75,7 +76,7 @@ export function runMutation(
     }
   };
   try {
-    const writes = recordWrites(state, view, mutate, meter);
+    const writes = recordWrites(state, view, mutate, meter, on.onMissing);
     const resolved = withCopies(writes, state, view, (copy) => countCopy(plainSize(copy), meter));
     return { writes, resolved, heldBytes: meter.keptBytes, events, answer };
   } catch (error) {

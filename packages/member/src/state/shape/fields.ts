@@ -40,9 +40,9 @@ export function treeOf(paths: readonly Path[]): Fields {
   return tree;
 }
 
-/** Returns the keys at all depths. */
-export function keysIn(fields: Fields | undefined): string[] {
-  return Object.entries(fields ?? {}).flatMap(([key, inner]) => [key, ...keysIn(inner)]);
+/** Returns the paths of the fields at all depths. */
+export function pathsIn(fields: Fields, parent: Path = []): Path[] {
+  return Object.entries(fields).flatMap(([key, inner]) => [[...parent, key], ...pathsIn(inner, [...parent, key])]);
 }
 
 /** Returns the fields of `value`, together with those in `known`. */
@@ -88,21 +88,12 @@ export function kindOf(value: unknown): string {
   return Array.isArray(value) ? 'a list' : isRecord(value) ? 'an object' : `a ${typeof value}`;
 }
 
-/** Returns the fields that have a number, a text or a boolean in both states, and another in the second. */
-export function changedValues(before: unknown, after: unknown, path: Path = []): [Path, unknown, unknown][] {
-  if (isRecord(before))
-    return Object.keys(before).flatMap((key) => changedValues(before[key], childOf(after, key), [...path, key]));
-  return typeof before !== 'object' && typeof before === typeof after && before !== after ? [[path, before, after]] : [];
-}
+export type ChangedKind = readonly [path: Path, own: unknown, stored: unknown];
 
-/** Finds a field whose stored value is of another kind than in `initial`. Either may be `null`, which stands for no value. */
-export function changedKind(initial: unknown, stored: unknown, path: Path = []): [Path, unknown, unknown] | undefined {
-  if (initial === null || stored === null || stored === undefined) return undefined;
-  if (kindOf(initial) !== kindOf(stored)) return [path, initial, stored];
-  if (!isRecord(initial)) return undefined;
-  for (const key in initial) {
-    const found = changedKind(initial[key], directStore.get(stored, key), [...path, key]);
-    if (found !== undefined) return found;
-  }
-  return undefined;
+/** Finds the fields whose stored value is of another kind than in `initial`. Either may be `null`, which stands for no value. */
+export function changedKinds(initial: unknown, stored: unknown, path: Path = []): ChangedKind[] {
+  if (initial === null || stored === null || stored === undefined) return [];
+  if (kindOf(initial) !== kindOf(stored)) return [[path, initial, stored]];
+  if (!isRecord(initial)) return [];
+  return Object.keys(initial).flatMap((key) => changedKinds(initial[key], directStore.get(stored, key), [...path, key]));
 }

@@ -7,12 +7,12 @@
 //   paths, and until the next patch a missing field with the same key counts as deleted too.
 // - A version may remove a field for good. No program that has the field can run again, so it is forgotten, and a later one may add it anew.
 // - A program that lacks a field may lose it by accident, as after a rollback, or delete it on purpose. Nobody can tell which, so the field
-//   is marked as unattended while such a program leads. If it is missing afterwards it stays so, and the members warn. The same
+//   is marked as unattended while such a program leads. If it is missing afterwards it stays so, and reading it fails. The same
 //   holds if `upgrade` removes a field that the `initial` of that very version has: a skipped deploy may have added it again.
 
 import { directStore } from '../mutations/patches/store.ts';
 import { type Path, pathText } from '../mutations/patches/writes.ts';
-import { absentPaths, childOf, type Default, type Fields, keysIn, missingParts, valueAt } from './fields.ts';
+import { absentPaths, childOf, type Default, type Fields, fieldsOf, missingParts, pathsIn, valueAt } from './fields.ts';
 
 /** The part of a state's shape that patches replicate. */
 export interface KnownFields {
@@ -67,15 +67,41 @@ export function defaultsFor(
   const isGone = (path: Path): boolean => valueAt(own, path) === undefined;
   const deletedKeys = new Set(deleted?.filter(isGone).map((path) => path.at(-1)));
   const gone = deleted === undefined ? [] : absentPaths(fields, state).filter(isGone);
-  // One step of `upgrade` may have deleted a key of a map that another step has moved.
-  const innerKeys = new Set<unknown>(gone.flatMap((path) => keysIn(valueAt(fields, path) as Fields)));
+  const isDropped = droppedEntries(gone, fields, state, added);
   const [defaults, doubtful] = [[] as Default[], [] as Path[]];
   for (const field of added)
     for (const part of missingParts(state, field)) {
       const [, path] = part;
       const [wasDeleted, isInside] = [deletedKeys.has(path.at(-1)), path.length > field[1].length];
-      if (!wasDeleted && !(isInside && innerKeys.has(path.at(-1)))) defaults.push(part);
+      if (!wasDeleted && !(isInside && isDropped(path))) defaults.push(part);
       else if (!wasDeleted || !isInside) doubtful.push(path);
     }
   return { defaults, doubtful };
+}
+
+/**
+ * One step of `upgrade` may have deleted an entry of a map that another step has moved. Returns a test for such an entry at its new path: its
+ * key was known below the fields that are `gone`, and has arrived below the new fields less often than that.
+ */
+function droppedEntries(
+  gone: readonly Path[],
+  fields: Fields,
+  state: object,
+  added: readonly Default[],
+): (path: Path) => boolean {
+  if (gone.length === 0) return () => false;
+  const before = gone.flatMap((path) => pathsIn(valueAt(fields, path) as Fields, path));
+  const after = added.flatMap(([, path, value]) => [path, ...pathsIn(fieldsOf(value), path)]);
+  const lastKey = (path: Path): unknown => path.at(-1);
+  const known = Map.groupBy(before, lastKey);
+  const arrived = Map.groupBy(
+    after.filter((path) => valueAt(state, path) !== undefined),
+    lastKey,
+  );
+  return (path) => {
+    // An object that has kept its name tells for itself whether it had the key.
+    const origins = known.get(path.at(-2));
+    if (origins !== undefined) return origins.some((origin) => valueAt(fields, [...origin, path.at(-1) as string]) !== undefined);
+    return (known.get(lastKey(path))?.length ?? 0) > (arrived.get(lastKey(path))?.length ?? 0);
+  };
 }

@@ -1,8 +1,9 @@
 import { machineNameOf } from '../initial-state.ts';
 import { plainSize } from '../memory/plain-size.ts';
 import { isContainer } from '../mutations/patches/store.ts';
+import { type Path, pathText } from '../mutations/patches/writes.ts';
 import type { StateDefinition } from '../state-definition.ts';
-import { changedValues, type Default, type Fields, fieldsOf, unknownFields, valueAt, withDefaults } from './fields.ts';
+import { type Default, type Fields, fieldsOf, pathsIn, unknownFields, valueAt, withDefaults } from './fields.ts';
 
 export type Definition = Pick<
   StateDefinition<object, never, unknown>,
@@ -30,7 +31,6 @@ export class ProgramInitial {
   readonly #fieldsAt = new Map<number, Fields>();
   readonly #warnings = new Set<string>();
   #own: SharedFields | undefined;
-  #converted: ReturnType<typeof changedValues> | undefined;
 
   private constructor(definition: Definition) {
     this.#definition = definition;
@@ -47,9 +47,13 @@ export class ProgramInitial {
     return (this.#own ??= this.share(fieldsOf(this.copy()))).fields;
   }
 
-  /** The values of `initial` that the steps of `upgrade` change in a new cluster. */
-  get converted(): ReturnType<typeof changedValues> {
-    return (this.#converted ??= changedValues(this.copy(), this.#stateAt(this.#definition.version ?? 1)));
+  /** Returns the fields of `initial` whose paths are among these texts. */
+  fieldsNamed(texts: readonly string[] | undefined): readonly Default[] {
+    if (texts === undefined) return [];
+    const [names, initial] = [new Set(texts), this.#definition.initial];
+    return pathsIn(this.fields).flatMap((path): Default[] =>
+      names.has(pathText(path)) ? [['s', path, valueAt(initial, path)]] : [],
+    );
   }
 
   copy(): object {
@@ -83,13 +87,13 @@ export class ProgramInitial {
     }
   }
 
-  /** True if the steps after a version remove one of these fields from `initial`. Objects and lists are tried empty, because they may be large. */
-  upgradeRemoves(fields: readonly Default[], from: number): boolean {
+  /** Returns those of the fields that the steps after a version remove from `initial`. Objects and lists are tried empty, because they may be large. */
+  removedByUpgrade(fields: readonly Default[], from: number): readonly Path[] {
     const definition = this.#definition;
     const emptied = (value: unknown): unknown => (Array.isArray(value) ? [] : isContainer(value) ? {} : value);
     const initial = this.copy();
     const tried = fields.filter(([, path]) => isContainer(valueAt(initial, path.slice(0, -1))));
-    if (tried.length === 0) return false;
+    if (tried.length === 0) return [];
     const state = withDefaults(
       initial,
       tried.map(([kind, path, value]) => [kind, path, emptied(value)]),
@@ -97,9 +101,9 @@ export class ProgramInitial {
     try {
       for (let step = from + 1; step <= (definition.version ?? 1); step++) definition.upgrade?.(state, step);
     } catch {
-      return false;
+      return [];
     }
-    return tried.some(([, path]) => valueAt(state, path) === undefined);
+    return tried.map(([, path]) => path).filter((path) => valueAt(state, path) === undefined);
   }
 
   /** Returns the fields that the program has at a version: those of `initial`, and those that `upgrade` adds to it. */

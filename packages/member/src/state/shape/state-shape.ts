@@ -1,11 +1,24 @@
 import type { ApplicationContext, Shape } from '@quorate/replica/internal';
 import { type ShapeNote, readNote, writeNote } from '../deploys/snapshot-note.ts';
 import { initialIn, initialNamed } from '../initial-state.ts';
+import { isContainer } from '../mutations/patches/store.ts';
 import { type Path, pathText } from '../mutations/patches/writes.ts';
-import { absentPaths, type Default, fieldsOf, missingParts, treeOf, unknownFields, valueAt, withDefaults } from './fields.ts';
+import {
+  absentPaths,
+  type ChangedKind,
+  changedKinds,
+  type Default,
+  fieldsOf,
+  kindOf,
+  missingParts,
+  treeOf,
+  unknownFields,
+  valueAt,
+  withDefaults,
+} from './fields.ts';
 import { defaultsFor, type KnownFields, nextKnownFields } from './known-fields.ts';
 import { type Definition, ProgramInitial, type SharedFields } from './program-initial.ts';
-import { shapeWarnings } from './shape-warnings.ts';
+import { otherKindText, shapeWarnings } from './shape-warnings.ts';
 import { tooOldText } from './whole-reads.ts';
 
 /** Known fields that need more heap than this are logged only when they change, or when a member asks. */
@@ -42,7 +55,14 @@ export class StateShape implements Shape {
   #view: object | undefined;
   #hasMetOther = false;
   /** What holds until the known fields or the version change. `isSettled` is true if this program would not change the known fields. */
-  #cached: { looksRenamed?: boolean; isSettled?: boolean; forgets?: boolean; hasWarned?: boolean } = {};
+  #cached: {
+    renamed?: readonly Path[];
+    marked?: readonly Default[];
+    isSettled?: boolean;
+    forgets?: boolean;
+    kindsFit?: boolean;
+    hasWarned?: boolean;
+  } = {};
   /** True once this process has applied a patch that has the known fields. */
   #hasHeard = false;
 
@@ -54,9 +74,8 @@ export class StateShape implements Shape {
     this.name = this.#program.machineName;
   }
 
-  /** The default of a renamed field must wait for `upgrade`, even if the program has forgotten to say so. */
   get initialVersion(): number {
-    return (this.#looksRenamed ? this.#definition.version : this.#definition.initialVersion) ?? 1;
+    return this.#definition.initialVersion ?? 1;
   }
 
   /** The version whose shape the state has. A blank state has that of `initial`, even before that version is active. */
@@ -87,7 +106,7 @@ export class StateShape implements Shape {
 
   /** Before the version of `initial` is active, a field that is unknown may be one that `upgrade` will make. */
   get #isDue(): boolean {
-    return this.#current.version >= this.initialVersion;
+    return this.#current.version >= this.initialVersion && this.renamedField === undefined;
   }
 
   /** True if the last `upgrade` has removed a known field. An idle state must record that before a later deploy adds the field again. */
@@ -107,20 +126,21 @@ export class StateShape implements Shape {
     );
   }
 
-  /** True if an edit has both added and removed fields beside a new step of `upgrade`, without raising `initialVersion`. */
-  get #looksRenamed(): boolean {
-    if (this.#new.length === 0) return false;
-    return (this.#cached.looksRenamed ??= this.#findsRenaming());
+  /**
+   * Returns a field that shows `initialVersion` to be too low: `initial` has new fields and lacks this one, although only a later step of
+   * `upgrade` removes it. A default must not take the place of the renamed value, so none is stored, and the trial refuses the version.
+   */
+  get renamedField(): Path | undefined {
+    if (this.#new.length === 0) return undefined;
+    return (this.#cached.renamed ??= this.#removedByUpgrade())[0];
   }
 
-  #findsRenaming(): boolean {
-    const { initialVersion, version = 1, upgrade } = this.#definition;
+  #removedByUpgrade(): readonly Path[] {
+    const { version = 1, upgrade } = this.#definition;
     const { state, version: active } = this.#current;
-    if (upgrade === undefined || active >= version || initialVersion === 1 || active < (initialVersion ?? 1)) return false;
+    if (upgrade === undefined || active >= version || active < this.initialVersion) return [];
     const removed = [...unknownFields(this.#known.fields, this.#program.fieldsAt(active))].map(([, path]) => path);
-    if (initialVersion === undefined) return removed.length > 0;
-    // A program that names its `initialVersion` may mean it, so it is doubted only if a new step takes such a field out of the data.
-    return this.#program.upgradeRemoves(
+    return this.#program.removedByUpgrade(
       removed.flatMap((path): Default[] => (valueAt(state, path) === undefined ? [] : [['s', path, valueAt(state, path)]])),
       active,
     );
@@ -169,7 +189,7 @@ export class StateShape implements Shape {
     this.#deleted = undefined;
     const { name, minVersion = 1 } = this.#definition;
     if (this.#current.version >= minVersion) return;
-    const text = `entry ${index} is a command for version ${this.#current.version} of ${name}, which is below minVersion. Finish the move to mutations in a deploy without minVersion.`;
+    const text = `entry ${index} is a command for version ${this.#current.version} of ${name}, which is below minVersion. Finish the move to mutations in a deploy with minVersion: 1.`;
     throw this.context?.versionError(text) ?? new Error(text);
   }
 
@@ -200,7 +220,7 @@ export class StateShape implements Shape {
   #record(known: KnownFields | undefined): void {
     const hasMutations = this.#definition.runsOnLeader === true;
     this.shared = known && this.#program.share(known.fields);
-    this.#unattended = known?.unattended;
+    this.#unattended = known?.unattended?.length === 0 ? undefined : known?.unattended;
     this.#new = this.shared !== undefined && hasMutations ? this.#program.unknownIn(this.shared.fields) : [];
     this.#cached = {};
     this.revision += 1;
@@ -237,9 +257,19 @@ export class StateShape implements Shape {
     // Members of Preview 7 may have come to disagree on the fields of an edited state, so each process says them once.
     const isCheap = (this.shared?.bytes ?? 0) <= maxRepeatedBytes;
     const known = next ?? (this.isEdited && isCheap && !this.#hasHeard && !this.isGuess ? this.#known : undefined);
-    this.#cached.isSettled = known === undefined;
+    // A mutation may repair a marked field, whose mark must then go.
+    this.#cached.isSettled = known === undefined && this.#unattended === undefined;
     const defaults = JSON.parse(JSON.stringify(found.defaults)) as Default[];
     return known && { known, defaults, isNeeded: this.#new.length > 0 };
+  }
+
+  /** Returns the fields of `initial` that the state lacks, although no program that has them has deleted them. */
+  lostFields(proposed?: KnownFields): readonly Default[] {
+    const marked =
+      proposed === undefined
+        ? (this.#cached.marked ??= this.#program.fieldsNamed(this.#unattended))
+        : this.#program.fieldsNamed(proposed.unattended);
+    return marked.length === 0 ? marked : marked.filter(([, path]) => valueAt(this.#current.state, path) === undefined);
   }
 
   /** Must be called with each change of the state. */
@@ -279,8 +309,25 @@ export class StateShape implements Shape {
 
   versionProblem(): string | undefined {
     const { minVersion } = this.#definition;
-    if (minVersion === undefined || this.version >= minVersion) return undefined;
+    if (minVersion === undefined || this.version >= minVersion) return this.#kindProblem();
     return tooOldText(this.#definition, this.version, this.context?.versionWait() ?? 'the new version is not active yet');
+  }
+
+  /** Refuses a program whose `initial` has given a field another kind of value without a version, which its functions would misread. */
+  #kindProblem(): string | undefined {
+    if (this.#cached.kindsFit === true) return undefined;
+    const found = this.#changedKinds().find(([path, own, stored]) => {
+      // A field may hold several kinds in turn, but hardly both a list and an object.
+      const first: unknown = this.#first === undefined ? undefined : valueAt(JSON.parse(this.#first), path);
+      return first === undefined ? isContainer(own) && isContainer(stored) : first !== null && kindOf(first) === kindOf(stored);
+    });
+    this.#cached.kindsFit = found === undefined;
+    return found && otherKindText(this.#definition.name, found);
+  }
+
+  #changedKinds(): readonly ChangedKind[] {
+    const isComparable = this.isEdited && !this.isBlank && this.#current.version === this.initialVersion;
+    return isComparable ? changedKinds(this.#definition.initial, this.#current.state) : [];
   }
 
   warnings(): readonly string[] {
@@ -288,8 +335,8 @@ export class StateShape implements Shape {
     if (this.isBlank || (this.#cached.hasWarned === true && this.#unattended === undefined)) return [];
     this.#cached.hasWarned = true;
     const [definition, program, { state }] = [this.#definition, this.#program, this.#current];
-    const flags = { isEdited: this.isEdited, isDue: this.#isDue, looksRenamed: this.#looksRenamed };
-    const all = shapeWarnings({ ...this.#known, ...flags, definition, program, state, added: this.#new, first: this.#first });
+    const flags = { isDue: this.#isDue, lost: this.lostFields(), changed: this.#changedKinds() };
+    const all = shapeWarnings({ ...this.#known, ...flags, definition, program, state, added: this.#new });
     return all.filter((text) => program.isNewWarning(text));
   }
 

@@ -7,7 +7,7 @@ const maxWatched = 1000;
 
 /**
  * Notes which missing fields `upgrade` reads, at the top of the state and beside the given defaults. An object asks its prototype only for
- * what it lacks, so a proxy in that place changes no result. The function that is returned ends the watch, and gives the paths that were
+ * what it lacks, so a proxy in that place sees those reads. The function that is returned ends the watch, and gives the paths that were
  * read and are still missing.
  */
 export function watchMissing(state: object, defaults: readonly Default[]): () => readonly Path[] {

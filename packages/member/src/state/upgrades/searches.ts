@@ -1,6 +1,7 @@
 import { isContainer } from '../mutations/patches/store.ts';
+import type { Path } from '../mutations/patches/writes.ts';
 import { isPlain, maxDepth, plainProblem, stateProblems } from '../plain-data.ts';
-import { type KeysOf, pathAt, type Steps, walk } from './walk.ts';
+import { keysAt, type KeysOf, pathAt, type Steps, walk } from './walk.ts';
 
 /** Like `plainProblem` for a state, in steps. It adds the objects that it has visited to `seen`. */
 export function* problemInSteps(state: object, keysOf: KeysOf, seen: Set<object> = new Set()): Steps<string | undefined> {
@@ -39,4 +40,14 @@ export function* pathOf(wanted: object, state: object, keysOf: KeysOf): Steps<st
     yield;
   }
   return path;
+}
+
+/** Returns the path of the first property that is `undefined`, unless `isMeant` accepts it. */
+export function* undefinedProperty(state: object, isMeant: (path: Path) => boolean): Steps<Path | undefined> {
+  let found: Path | undefined;
+  yield* walk(state, true, Object.keys, (value, _key, _level, levels) => {
+    if (value === undefined && found === undefined && !isMeant(keysAt(levels))) found = keysAt(levels);
+    return (found === undefined && isContainer(value) && levels.length <= maxDepth) || undefined;
+  });
+  return found;
 }

@@ -6,6 +6,7 @@ import { type Path, pathText } from '../mutations/patches/writes.ts';
 import { plainHash } from '../plain-hash.ts';
 import { textOf } from '../plain-values.ts';
 import type { Default } from '../shape/fields.ts';
+import { assignmentOf } from '../shape/lost-fields.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { copyAsTree, copyExactly } from './copies.ts';
 import { addHidden, watchMissing } from './missed-fields.ts';
@@ -20,10 +21,10 @@ export interface Trial extends Upgrade {
   readonly latest?: () => Pick<Upgrade, 'state' | 'treeKeys'>;
   /** The defaults that a deploy which this data has missed may have stored. Given only if `initial` may have been edited. */
   readonly unstored?: readonly Default[] | undefined;
-  /** Is told of another missing field that `upgrade` has read. */
-  readonly onMissing?: (path: Path) => void;
-  /** Is told where an upgraded state with commands holds an object of the program. */
-  readonly onShared?: (path: string) => void;
+  /** Says why `upgrade` must not run on this data. */
+  readonly obstacle?: string | undefined;
+  /** Gets the missing fields that `upgrade` has read, and its result. Returns why that result is wrong. */
+  readonly judgeMissing?: (read: readonly Path[], result: object) => Steps<string | undefined>;
 }
 
 interface Copy {
@@ -34,28 +35,51 @@ interface Copy {
 }
 
 const hashStepsPerTurn = 16;
+const uncopied = 'the state cannot be copied';
 
 /** Upgrades a copy of a state, in steps. The state must not change after a step that yields `copying`. */
-export function* tryUpgrade(trial: Trial): Generator<TrialStep, TrialResult> {
-  const { definition, from, to, unstored } = trial;
+export function* tryUpgrade(trial: Trial, isWatched = true): Generator<TrialStep, TrialResult> {
+  const { definition, from, to, unstored, obstacle } = trial;
   if (definition.upgrade === undefined || from >= to) return {};
+  if (obstacle !== undefined) return { problem: obstacle };
+  const result = yield* plainRun(trial);
+  // After a failure, the watch may find the reason.
+  const needsWatch = result.problem === undefined ? isWatched : !result.problem.startsWith(uncopied);
+  if (unstored === undefined || !needsWatch) return result;
+  const problem = yield* missingProblem(trial, unstored, result.problem);
+  return problem === undefined ? result : { problem };
+}
+
+/** Runs `upgrade` on the same ordinary objects as the activation will. */
+function* plainRun(trial: Trial): Generator<TrialStep, TrialResult> {
   let copy: Copy;
   try {
     copy = yield* copying(copyOf(trial));
   } catch (error) {
-    return { problem: `the state cannot be copied: ${textOf(error)}` };
+    return { problem: `${uncopied}: ${textOf(error)}` };
   }
   const before = yield* hashOf(copy);
-  const { problem, missing } = yield* run(trial, copy, unstored);
+  const problem = (yield* run(trial, copy)) ?? (yield* resultProblem(trial, copy));
+  return problem === undefined ? { hashes: [before, yield* hashOf(copy)] } : { problem };
+}
+
+/** Runs `upgrade` on another copy, to learn which missing fields it reads. `failure` is the problem of the plain run. */
+function* missingProblem(
+  trial: Trial,
+  unstored: readonly Default[],
+  failure: string | undefined,
+): Generator<TrialStep, string | undefined> {
+  const copy = yield* copying(copyOf(trial.latest?.() ?? trial));
+  const endWatch = watchMissing(copy.state, unstored);
+  const hasFailed = (yield* run(trial, copy)) !== undefined;
+  const missing = endWatch();
   const read = new Set(missing.map(pathText));
-  const missed = read.size === 0 ? [] : (unstored ?? []).filter(([, path]) => read.has(pathText(path)));
-  const reason = problem ?? (yield* resultProblem(trial, copy));
-  if (reason !== undefined)
-    return { problem: missed.length > 0 ? `${reason.replace(/\.?$/u, '.')} ${skippedText(missed)}` : reason };
-  const after = yield* hashOf(copy);
-  if (missed.length > 0 && (yield* dependsOn(trial, missed))) return { problem: skippedText(missed) };
-  for (const path of missing) trial.onMissing?.(path);
-  return { hashes: [before, after] };
+  const missed = read.size === 0 ? [] : unstored.filter(([, path]) => read.has(pathText(path)));
+  if (failure !== undefined) return missed.length > 0 ? `${failure.replace(/\.?$/u, '.')} ${skippedText(missed)}` : failure;
+  // The watch has changed some prototypes, which `upgrade` may insist on.
+  if (hasFailed) return undefined;
+  if (missed.length > 0 && (yield* dependsOn(trial, missed))) return skippedText(missed);
+  return trial.judgeMissing && (yield* trial.judgeMissing(missing, copy.state));
 }
 
 function* copying<Result>(steps: Steps<Result>): Generator<TrialStep, Result> {
@@ -83,13 +107,8 @@ function* hashOf({ state, keysOf }: Copy): Steps<number> {
   }
 }
 
-/** Runs the steps of `upgrade` on a copy. With `watched`, it also returns the missing fields that they have read. */
-function* run(
-  { definition, from, to }: Trial,
-  copy: Copy,
-  watched?: readonly Default[],
-): Steps<{ readonly problem: string | undefined; readonly missing: readonly Path[] }> {
-  const endWatch = watched && watchMissing(copy.state, watched);
+/** Runs the steps of `upgrade` on a copy, and returns their problem. */
+function* run({ definition, from, to }: Trial, copy: Copy): Steps<string | undefined> {
   let problem: string | undefined;
   for (let version = from + 1; version <= to && problem === undefined; version++) {
     if (isWorthATurn(version, to)) yield;
@@ -101,10 +120,9 @@ function* run(
     }
     if (isContainer(result) && result !== copy.state) problem = yield* returnProblem(result, copy, version);
   }
-  const missing = endWatch?.() ?? [];
   copy.keysOf = rememberingKeys();
   yield;
-  return { problem, missing };
+  return problem;
 }
 
 /** An arrow function returns its last value by accident, such as what it has assigned or removed. That is no new state. */
@@ -128,8 +146,11 @@ function* resultProblem(trial: Trial, { state, made, keysOf }: Copy): Steps<stri
     problem !== undefined && trial.treeKeys === undefined && problem === (yield* problemInSteps(trial.state, Object.keys));
   if (problem !== undefined && !isOld) return `after upgrade, ${problem}, which a snapshot cannot hold.`;
   const shared = trial.definition.runsOnLeader === true ? undefined : yield* sharedObject(trial.definition, objects, made);
-  if (shared !== undefined) trial.onShared?.((yield* pathOf(shared, state, keysOf)) ?? 'state');
-  return undefined;
+  if (shared === undefined) return undefined;
+  return (
+    `upgrade puts an object of the program into the state, at ${(yield* pathOf(shared, state, keysOf)) ?? 'state'}. Commands would change ` +
+    'that object, which all groups and later upgrades share. Assign a copy instead, such as structuredClone(object).'
+  );
 }
 
 /** True if `upgrade` gives another result on data that has these fields, as it would if a deploy had stored them before. */
@@ -143,10 +164,9 @@ function* dependsOn(trial: Trial, missed: readonly Default[]): Generator<TrialSt
 }
 
 function skippedText(missed: readonly Default[]): string {
-  const [, path, value] = at(missed, 0);
-  const [field, json] = [pathText(path), JSON.stringify(value)];
+  const field = at(missed, 0);
   return (
-    `upgrade reads ${field}, which this data lacks, perhaps because a deploy was skipped or the backup is older. ` +
-    `First deploy the program that added the field, or begin that step with ${field} ??= ${json.length > 100 ? '…' : json}.`
+    `upgrade reads ${pathText(field[1])}, which this data lacks, perhaps because a deploy was skipped or the backup is older. ` +
+    `First deploy the program that added the field, or begin that step with ${assignmentOf(field, '??=')}.`
   );
 }

@@ -49,8 +49,12 @@ function takeStep<Data>(levels: Level<Data>[], keysOf: KeysOf, visit: Visitor<Da
 }
 
 /** Returns the path of the value that is being visited. */
+export function keysAt(levels: readonly Level<unknown>[]): Key[] {
+  return levels.slice(1).map(({ keys, next }) => keys?.[next - 1] ?? next - 1);
+}
+
 export function pathAt(levels: readonly Level<unknown>[]): string {
-  return pathText(levels.slice(1).map(({ keys, next }) => keys?.[next - 1] ?? next - 1));
+  return pathText(keysAt(levels));
 }
 
 /** For a state that no longer changes. V8 lists the keys of a wide object in one long step, so that is done only once. */

@@ -126,5 +126,13 @@ export function definitionOf(program: Program, withRemedy = false) {
     if (withRemedy && edit.kind === 'convert') state[edit.key] ??= edit.value;
     applyStep(state, edit, constants[to - 2]);
   }
-  return defineState({ name: 'app', initial: structuredClone(initial), version, initialVersion, upgrade, mutations });
+  return defineState({
+    name: 'app',
+    initial: structuredClone(initial),
+    version,
+    initialVersion,
+    minVersion: 1,
+    upgrade,
+    mutations,
+  });
 }

@@ -25,7 +25,7 @@ test.each(Object.entries({ raft, multiPaxos, zab }))(
       return openMember({
         ...options,
         host,
-        ...(counts.blockMs > 0 && { state: defineState({ ...first, version: 2, upgrade }) }),
+        ...(counts.blockMs > 0 && { state: defineState({ ...first, version: 2, minVersion: 1, initialVersion: 1, upgrade }) }),
       });
     };
     const onEvent = (event) =>

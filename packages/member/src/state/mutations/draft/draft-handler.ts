@@ -68,7 +68,7 @@ export class DraftHandler implements ProxyHandler<object> {
   }
 
   has(target: object, key: string | symbol): boolean {
-    return this.draft.own(key) !== absent || key in target;
+    return this.draft.own(key) !== absent || (Array.isArray(target) && key in target);
   }
 
   ownKeys(): ArrayLike<string> {

@@ -2,7 +2,9 @@ import { absent } from '../../list-scans.ts';
 import type { CallMeter } from '../../memory/call-meter.ts';
 import { ownSize } from '../../memory/plain-size.ts';
 import { isContainer, type Key, type View } from '../patches/store.ts';
+import type { OnMissing } from '../../shape/lost-fields.ts';
 import { DraftHandler } from './draft-handler.ts';
+import type { NewObjects } from './new-objects.ts';
 
 /** What the drafts of one call of a mutation share. */
 export interface Call {
@@ -11,6 +13,8 @@ export interface Call {
   /** Estimates the heap of a value that the mutation stores. */
   readonly sizeOf: (value: unknown) => number;
   readonly draftOf: (handler: DraftHandler) => Draft;
+  readonly newObjects: NewObjects;
+  readonly onMissing: OnMissing | undefined;
   isOver: boolean;
 }
 
@@ -25,7 +29,7 @@ export function draftBehind(value: unknown): Draft | undefined {
 
 /**
  * An object or a list of the state as a mutation sees it. It keeps all changes to itself. What a mutation
- * stores is kept as it is, so that later changes through any reference count.
+ * stores is not copied, so that later changes through any reference count.
  */
 export abstract class Draft<Slot extends Key = Key> {
   readonly original: object;
@@ -101,9 +105,12 @@ export abstract class Draft<Slot extends Key = Key> {
   protected valueIn(slot: Slot, old: unknown): unknown {
     if (this.written?.has(slot) === true) {
       const value = this.written.get(slot);
+      if (!isContainer(value)) return value;
       // A new object is no draft, so it can grow unseen.
-      if (isContainer(value)) this.call.meter.suspect();
-      return value;
+      this.call.meter.suspect();
+      const shown = this.call.newObjects.add(value);
+      // A list keeps the very item, so that `indexOf` finds it.
+      return typeof slot === 'number' ? value : shown;
     }
     if (!isContainer(old)) return old === undefined ? absent : old;
     this.#firstChild ??= this.childOf(slot, old);
@@ -116,6 +123,7 @@ export abstract class Draft<Slot extends Key = Key> {
     if (!written.has(slot)) meter.add(draftBytes.slot + ownSize(slot) + sizeOf(value));
     else if (written.get(slot) !== value) meter.add(sizeOf(value) - sizeOf(written.get(slot)));
     written.set(slot, value);
+    this.call.newObjects.add(value);
     this.markChanged();
   }
 

@@ -2,6 +2,7 @@ import { absent } from '../../list-scans.ts';
 import { keysInOrder } from '../patches/store.ts';
 import { Draft, draftBytes } from './draft.ts';
 import type { DraftHandler } from './draft-handler.ts';
+import { inheritedValue } from './new-objects.ts';
 
 /** The draft of an object. It never copies the object, which may have millions of keys. */
 export class ObjectDraft extends Draft<string> {
@@ -43,6 +44,7 @@ export class ObjectDraft extends Draft<string> {
   }
 
   protected inherited(key: string | symbol): unknown {
-    return Reflect.get(Object.prototype, key);
+    if (typeof key === 'string' && this.written?.has(key) !== true) this.call.onMissing?.(this.original, key);
+    return inheritedValue(key);
   }
 }

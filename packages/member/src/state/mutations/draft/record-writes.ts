@@ -2,12 +2,14 @@ import { absent } from '../../list-scans.ts';
 import { CallMeter } from '../../memory/call-meter.ts';
 import { ownSize, slotSize } from '../../memory/plain-size.ts';
 import { isPlain, maxDepth, plainProblem } from '../../plain-data.ts';
+import type { OnMissing } from '../../shape/lost-fields.ts';
 import { isContainer, keysInOrder, type Properties, type View } from '../patches/store.ts';
 import { type Part, type Path, pathText, type Write } from '../patches/writes.ts';
 import { type Call, type Draft, draftBehind } from './draft.ts';
 import { DraftHandler } from './draft-handler.ts';
 import { ListDraft } from './list-draft.ts';
 import { matchItems } from './match-items.ts';
+import { NewObjects } from './new-objects.ts';
 import { ObjectDraft } from './object-draft.ts';
 import { encodingSize, ownEncodingSize, storedSize } from './value-sizes.ts';
 
@@ -25,11 +27,13 @@ export function recordWrites<State extends object>(
   view: View,
   mutate: (draft: State) => void,
   meter: CallMeter = new CallMeter('mutation'),
+  onMissing?: OnMissing,
 ): Write[] {
-  const call: Call = { view, meter, sizeOf: storedSize, draftOf, isOver: false };
+  const newObjects = new NewObjects(isDraft, meter);
+  const call: Call = { view, meter, sizeOf: storedSize, draftOf, newObjects, onMissing, isOver: false };
   const [root, recorder] = [new DraftHandler(call, state, undefined, '').draft, new Recorder(view, meter)];
   try {
-    mutate(root.proxy as State);
+    newObjects.during(() => mutate(root.proxy as State));
     // The mutation may have caught the meter's error, which the meter then throws again.
     meter.add(0);
     recorder.edit(root, []);
@@ -37,6 +41,10 @@ export function recordWrites<State extends object>(
   } finally {
     call.isOver = true;
   }
+}
+
+function isDraft(value: object): boolean {
+  return draftBehind(value) !== undefined;
 }
 
 function draftOf(handler: DraftHandler): Draft {
