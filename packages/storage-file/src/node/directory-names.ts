@@ -43,6 +43,8 @@ export class DirectoryNames {
   sync(calls: FileCalls, directory: string, done: Done, attempts = 1): void {
     const finish = (error: NodeJS.ErrnoException | null): void => {
       if (!lacksDirectorySync(error)) return done(error);
+      // Whether Windows flushes a directory depends on the access that its handle has, so a refusal there says little.
+      if (process.platform !== 'win32') return done(Object.assign(error as Error, { lacksDirectorySync: true }));
       this.#warnOnce(directory, String(error?.code));
       done(null);
     };

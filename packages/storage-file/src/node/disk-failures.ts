@@ -29,15 +29,22 @@ const mappings: Readonly<Record<string, ErrorMapping>> = {
   ENFILE: { code: 'E_DISK_FILES', advice: 'Raise the limit on open files, then restart.', exit: 74 },
 };
 const held: ErrorMapping = { code: 'E_DISK_ACCESS', advice: heldFileAdvice, exit: 74 };
+const unsynced: ErrorMapping = {
+  code: 'E_DISK_TYPE',
+  advice:
+    'This file system cannot sync directories, so a power failure would lose acknowledged writes. Move the data directory to a local disk.',
+  exit: 78,
+};
 const otherwise: ErrorMapping = { code: 'E_DISK_IO', advice: 'Check the disk, then restart.', exit: 74 };
 
 /** Converts an operating system error into a failure with advice. The text keeps the system's code, such as `ENOSPC`. */
 export function diskFailure(
   operation: string,
   path: string,
-  error: { readonly code?: string | undefined; readonly message: string },
+  error: { readonly code?: string | undefined; readonly message: string; readonly lacksDirectorySync?: boolean },
 ): Failure {
-  const { code, advice, exit } = mayBeHeld(error, process.platform) ? held : (mappings[error.code ?? ''] ?? otherwise);
+  const usual = mayBeHeld(error, process.platform) ? held : (mappings[error.code ?? ''] ?? otherwise);
+  const { code, advice, exit } = error.lacksDirectorySync === true ? unsynced : usual;
   return failure(code, `cannot ${operation} ${path} (got ${error.code ?? error.message}). ${advice}`, exit);
 }
 

@@ -32,7 +32,7 @@ export interface NodeDiskOptions {
   /** The thresholds at which syncs move between the event loop and the journal's thread. See `SyncLimits` for the defaults. */
   readonly syncLimits?: Partial<SyncLimits>;
   /**
-   * Receives a warning if the disk cannot guarantee durability, for example because the file system cannot sync directories, or if
+   * Receives a warning if the disk cannot guarantee durability, for example because Windows refuses to sync a directory, or if
    * the journal's thread cannot start. Default: warnings are dropped.
    */
   readonly report?: (text: string) => void;

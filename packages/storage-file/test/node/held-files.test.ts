@@ -136,6 +136,14 @@ it.each(['chmod', 'rename', 'link', 'statfs'] as const)('locks a shared folder t
   expect(await lock(nodeDisk())).toMatchObject({ code: 'E_DATA_LOCKED' });
 });
 
+it.each(['EINVAL', 'ENOTSUP', 'EPERM'])('refuses a file system that answers the sync of a directory with %s', async (code) => {
+  const { root, disk } = scratch();
+  vi.spyOn(process, 'platform', 'get').mockReturnValue('linux');
+  refuse('fsync', () => code);
+  const refusal = { code: 'E_DISK_TYPE', text: expect.stringContaining('Move the data directory to a local disk') as string };
+  expect(await ask((done) => disk.syncDirectory(root, done))).toMatchObject(refusal);
+});
+
 it('opens a directory for writing on Windows, and warns of a refusal only inside the data directory', async () => {
   const { root, disk, reports, lock } = scratch();
   await lock();

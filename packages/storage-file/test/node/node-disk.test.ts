@@ -170,7 +170,11 @@ it('opens files from its reserve when the process has no free descriptors, and r
   await ask((done) => disk.unlock(lock, done));
 });
 
-it('continues with one warning if directories cannot be synced, but fails on a real I/O error', async () => {
+it('on Windows, continues with one warning if directories cannot be synced, but fails on a real I/O error', async () => {
+  vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  vi.spyOn(fs, 'open').mockImplementation((...given: unknown[]) =>
+    (given.at(-1) as (error: null, file: number) => void)(null, fs.openSync(root, 'r')),
+  );
   const reports: string[] = [];
   const disk = nodeDisk({ report: (text) => reports.push(text) });
   let code = 'EINVAL';
