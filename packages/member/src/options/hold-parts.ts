@@ -1,6 +1,5 @@
 import type { Host, StateMachine } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
-import { emitWarning } from '../errors/emit-warning.ts';
 import { usage } from './member-addresses.ts';
 import { resetMachine } from './reset-machine.ts';
 
@@ -29,12 +28,11 @@ export async function holdingParts<Started>(
   }
   const { stateMachine } = options;
   if (stateMachine !== undefined && stateMachine.durable === undefined) {
-    // This is no error, because the state machine may have no state.
     if (holders.get(stateMachine)?.() === true || !resetMachine(stateMachine))
-      emitWarning(
-        'the object in the option "stateMachine" has served a member before, so it may apply commands twice. Create a new one for each start.',
+      throw usage(
+        'the object in the option "stateMachine" has served a member before, so it would apply commands twice. Create a new one for each member and each start',
       );
-    if (holders.get(stateMachine)?.() !== true) parts.push(stateMachine);
+    parts.push(stateMachine);
   }
   for (const part of parts) holders.set(part, () => true);
   try {

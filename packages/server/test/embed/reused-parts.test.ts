@@ -5,7 +5,7 @@ import { encodeCommand, plainMachine } from '@quorate/member/assembly';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
 import { memorySharedStorage, memoryStorage } from '@quorate/storage-memory';
 import { tcpTransport } from '@quorate/transport-tcp';
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { connect, openMember, openNode } from '../../src/index.ts';
 import { freePorts } from '../fixtures/member.ts';
 import { register } from '../fixtures/register-service.ts';
@@ -104,13 +104,21 @@ test('a state machine that has served a member is reset, so that the log is not 
   }
 });
 
-test('a state machine that serves another member gets a warning', async () => {
-  const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  onTestFinished(() => emitted.mockRestore());
+test('a state machine that serves another member is refused', async () => {
   const [url = '', other = ''] = await freeUrls(2);
   const parts = { state: undefined, stateMachine: register() };
   await member(url, { ...parts, storage: memoryStorage() });
-  expect(emitted).not.toHaveBeenCalled();
-  await member(other, { ...parts, storage: memoryStorage() });
-  expect(emitted.mock.lastCall?.[0]).toContain('"stateMachine" has served a member before');
+  await expect(member(other, { ...parts, storage: memoryStorage() })).rejects.toThrow(/E_USAGE.*has served a member before/u);
+  await member(other, { ...parts, stateMachine: register(), storage: memoryStorage() });
+});
+
+test('a state machine that has served a member, and cannot be reset, is refused', async () => {
+  const [url = ''] = await freeUrls(1);
+  const restore = (): never => {
+    throw new Error('not implemented');
+  };
+  const stateMachine = Object.assign(plainMachine(state), { restore });
+  const options = { name: 'n1', members: { n1: url }, stateMachine, storage: memoryStorage() };
+  await (await openMember(options)).close();
+  await expect(openMember(options)).rejects.toThrow(/E_USAGE.*has served a member before/u);
 });
