@@ -1,4 +1,4 @@
-import { isFailure } from '@quorate/interface';
+import { failure, isFailure } from '@quorate/interface';
 import type { Failure, Identity, IncarnationHistory, RepairRecord, Storage } from '@quorate/interface';
 import { readStored } from '../bootstrap/stored-member.ts';
 
@@ -11,20 +11,16 @@ export interface KnownCluster {
 }
 
 /** Reads the parts of a closed storage that are intact. */
-export async function readKnownCluster(
-  storage: Storage,
-  record: RepairRecord,
-  report: (text: string) => void,
-): Promise<KnownCluster> {
+export async function readKnownCluster(storage: Storage, record: RepairRecord): Promise<KnownCluster | Failure> {
   const stored = await readStored(storage);
   const owner = isFailure(stored) ? undefined : stored.owner;
-  // A storage that was written for an earlier release may throw while it is closed, and then has no such evidence.
-  const all = await new Promise<readonly IncarnationHistory[] | Failure | undefined>((resolve) =>
-    storage.readLives ? storage.readLives(resolve) : resolve(undefined),
-  ).catch((error: unknown) => {
-    report(`self-repair: cannot check the other members for stale data, because readLives threw ${String(error)}`);
-    return undefined;
-  });
+  let all: readonly IncarnationHistory[] | Failure | undefined;
+  try {
+    all = await new Promise((resolve) => (storage.readLives ? storage.readLives(resolve) : resolve(undefined)));
+  } catch (error) {
+    const text = `self-repair cannot check the other members for stale data, because readLives threw ${String(error)}. Make it work on a closed storage, or replace the member by hand.`;
+    return failure('E_USAGE', text, 64);
+  }
   const others = isFailure(all) ? undefined : all?.filter(({ member }) => member !== owner?.member);
   const lives = others?.map((history) => ({ ...history, lives: history.lives.slice(-1) }));
   return { history: owner?.history ?? record.history, peerDisks: owner?.peerDisks, lives };

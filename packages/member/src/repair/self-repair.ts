@@ -240,12 +240,13 @@ export class SelfRepair {
     const { request, setup } = this;
     const { host, report } = request;
     const { core, service, stateMachine, isCanceled = () => false } = setup;
-    const transport = await setup.dial();
-    if (isFailure(transport)) return transport;
     const repair = { cause: pending?.code ?? '', member: pending?.member ?? 0, clusterId: pending?.clusterId ?? '', service };
     // The identity in a wiped storage is made up from the options, and says nothing about the cluster.
     const isEmpty = pending === undefined || pending.code === 'E_MEMBER_WIPED';
-    const known = isEmpty ? undefined : await readKnownCluster(request.storage, this.record, report);
+    const known = isEmpty ? undefined : await readKnownCluster(request.storage, this.record);
+    if (isFailure(known)) return known;
+    const transport = await setup.dial();
+    if (isFailure(transport)) return transport;
     return withAsker(request, { urls, protocol: core.protocol, stateMachine, repair, known }, transport, (ask) =>
       askForRepair({ host, urls, deadlineMs, isTentative: pending === undefined, isCanceled, report }, ask),
     );

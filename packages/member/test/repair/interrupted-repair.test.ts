@@ -98,3 +98,12 @@ test('a member whose options and record name no peer asks the members of its fir
   const { open } = await interrupted('E_JOURNAL_CORRUPT');
   await expect(open(true, {}, { members: { c: 'memory://c' } })).rejects.toThrow('a rename has failed');
 });
+
+test('a member that cannot compare the others with what it remembers keeps its data', async () => {
+  const { calls, open } = await interrupted('E_JOURNAL_CORRUPT');
+  const readLives = (): never => {
+    throw new Error('the database is closed');
+  };
+  await expect(open(true, { readLives })).rejects.toThrow(/readLives threw.*the database is closed/u);
+  expect(calls).toEqual([]);
+});
