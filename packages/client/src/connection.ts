@@ -2,6 +2,7 @@ import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { Admission, Hello, LinkId, MemberId, RuntimeMessage, TransportHandlers } from '@quorate/interface';
 import { Alarm, fragmentsBit, pacedClientVersion, PacedTransport } from '@quorate/interface/internal';
 import { EndpointList } from './endpoint-list.ts';
+import { KnownCluster } from './known-cluster.ts';
 import type { ResolvedClientOptions } from './options.ts';
 import { Scout } from './scout.ts';
 
@@ -38,7 +39,7 @@ export class Connection {
   readonly #scout: Scout;
   /** True once one endpoint has led to different members. */
   #hasBalancer = false;
-  #clusterId: string;
+  readonly #cluster: KnownCluster;
   #position = 0;
   #link: LinkId | undefined;
   #dialUntilMs = Infinity;
@@ -83,7 +84,7 @@ export class Connection {
     const pacing = { host, maxFrameBytes, queueBytes: Infinity, understands: () => this.#takesFragments };
     this.#options = transport.delivery === 'fifo' ? { ...options, transport: new PacedTransport(transport, pacing) } : options;
     this.#events = events;
-    this.#clusterId = options.clusterId;
+    this.#cluster = new KnownCluster(options.clusterId);
     this.#endpoints = new EndpointList(options.endpoints, () => options.host.random());
     this.#dialAlarm = new Alarm(options.host, () => this.#dialDue());
     this.#scout = new Scout(this.#options);
@@ -104,8 +105,12 @@ export class Connection {
   }
 
   start(): void {
+    const { codec, clusterId } = this.#options;
+    const cluster = this.#cluster;
     const handlers: TransportHandlers = {
-      hello: this.#options.codec.encode(clientHello(this.#clusterId)),
+      get hello() {
+        return codec.encode(clientHello(clusterId, cluster.history));
+      },
       self: 0,
       admit: (hello) => this.#admit(hello),
       linkUp: (peer, link) => this.#linkUp(peer, link),
@@ -257,7 +262,7 @@ export class Connection {
   #admit(bytes: Uint8Array): Admission {
     const hello = this.#options.codec.decode(bytes);
     const known = this.#endpoints.member(this.#position);
-    const isOwn = hello?.kind === 'hello' && hello.clusterId === this.#clusterId;
+    const isOwn = hello?.kind === 'hello' && hello.clusterId === this.#cluster.id;
     this.#hasBalancer ||= isOwn && known !== undefined && hello.member !== known;
     // The scout's link is closed as soon as it is up.
     if (this.#scout.peer !== undefined) return { peer: this.#scout.peer, kind: 'member', incarnation: 0 };
@@ -270,11 +275,9 @@ export class Connection {
         true,
       );
     }
-    if (this.#clusterId !== '' && hello.clusterId !== this.#clusterId) {
-      const text = `E_CLUSTER_ID: ${this.endpoint} is in cluster ${hello.clusterId}, not in ${this.#clusterId}. Correct the endpoints; after a restore, create a new client`;
-      return this.#refused(text, true);
-    }
-    this.#clusterId = hello.clusterId;
+    const mismatch = this.#cluster.mismatch(hello);
+    if (mismatch !== undefined) return this.#refused(`E_CLUSTER_ID: ${this.endpoint} ${mismatch.text}`, mismatch.isFinal);
+    this.#cluster.met(hello);
     this.takesLogins = hello.takesLogins === true;
     this.takesIds = hello.takesClientIds === true;
     this.#takesFragments = ((hello.features?.own ?? 0) & (1 << fragmentsBit)) !== 0;
@@ -338,7 +341,7 @@ export class Connection {
     if (!dialling || peer !== this.#position + 1 || this.#closed) return;
     this.#lastErrors.set(this.#position, text);
     this.isRedialling = false;
-    if (text.startsWith('E_CLUSTER_ID')) this.#endpoints.refuse(this.#position, text);
+    if (text.startsWith('E_CLUSTER_ID') && this.#refusal === undefined) this.#endpoints.refuse(this.#position, text);
     this.#dialFailed(this.#refusal ?? text);
   }
 
@@ -346,6 +349,7 @@ export class Connection {
     if (link !== this.#link || this.#closed) return;
     const frame = parseFrame(bytes);
     const message = frame?.type === frameTypes.runtime ? this.#options.codec.decode(frame.head) : undefined;
+    if (message?.kind === 'client-results') this.#cluster.history ??= message.history;
     if (frame !== undefined && message !== undefined) this.#events.message(message, frame.rest);
     else this.malformedFrame();
   }
@@ -364,7 +368,7 @@ export class Connection {
 // each other as the leader.
 const dwellMs = 1000;
 
-function clientHello(clusterId: string): Hello {
+function clientHello(clusterId: string, history: string | undefined): Hello {
   return {
     kind: 'hello',
     role: 'client',
@@ -375,5 +379,6 @@ function clientHello(clusterId: string): Hello {
     protocol: '',
     minVersion: wireVersion,
     maxVersion: pacedClientVersion,
+    ...(history !== undefined && { history }),
   };
 }

@@ -56,7 +56,9 @@ function headOf(message: RuntimeMessage): RuntimeHead {
     case 'client-results': {
       const { kind, session, numbers, codes, lengths, leader } = message;
       const of = message.of === 'commands' ? 1 : 2;
-      return message.served === undefined ? { kind, session, numbers, codes, lengths, leader, of } : { ...message, of };
+      return message.served === undefined && message.history === undefined
+        ? { kind, session, numbers, codes, lengths, leader, of }
+        : { ...message, of };
     }
     default:
       return message; // All other messages have the same shape in memory and on the wire.
@@ -117,7 +119,9 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
       const cut = numbers.length === codes.length && numbers.length === lengths.length;
       if (!cut || !isOneOrTwo(head.of)) return undefined;
       const of = head.of === 1 ? 'commands' : 'queries';
-      return head.served === undefined ? { kind, session, numbers, codes, lengths, leader, of } : { ...head, of };
+      return head.served === undefined && head.history === undefined
+        ? { kind, session, numbers, codes, lengths, leader, of }
+        : { ...head, of };
     }
     default:
       return head; // All other messages have the same shape in memory and on the wire.

@@ -92,7 +92,7 @@ export interface Hello {
   readonly memoryLimit?: MemoryUse;
   /** Absent if the sender's protocol has no such option, or the sender runs an older release. */
   readonly quorumSizes?: QuorumSizes;
-  /** The id of the history that the sender's data belongs to (see `Identity.history`). Absent while the sender knows none. */
+  /** The id of the history that the sender's data belongs to (see `Identity.history`). A client sends the one that it has met. Absent while the sender knows none. */
   readonly history?: string;
   /** True if the sender has followed a change of protocol, so that its peers may run another protocol for a while. */
   readonly hasChangedProtocol?: boolean;
@@ -324,6 +324,8 @@ export interface ClientResults {
    * not ask for it, or the member runs an older release.
    */
   readonly served?: { readonly applied: Index; readonly methods: readonly number[] };
+  /** The id of the cluster's history, once on each link, because the members may agree on it after the hello. */
+  readonly history?: string;
 }
 
 /**

@@ -93,12 +93,12 @@ describe('after an outage', () => {
     expect(totals(events)).toEqual(upTo(4));
   });
 
-  test('a cluster that has lost its history ends events with an error', async () => {
+  test('a cluster that has lost its history ends watch and events with an error', async () => {
     const { cluster, events, values } = await watched();
     cluster.crash('a');
     await cluster.open('a', { storage: memoryStorage({ host: cluster.world.host() }) });
-    await cluster.world.until(() => values.items.at(-1) === 0 && events.end !== undefined);
-    expect(events.end).toMatchObject({ code: 'E_COMPACTED' });
+    await cluster.world.until(() => values.end !== undefined && events.end !== undefined);
+    expect([values.end, events.end]).toMatchObject(times(2, { code: 'E_CLUSTER_ID' }));
   });
 
   test('a new cluster ends both with E_CLUSTER_ID', async () => {

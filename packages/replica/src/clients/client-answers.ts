@@ -43,6 +43,8 @@ export class ClientLink implements AnswerConsumer {
   readonly maxBytes: number;
   up = true;
   wantsReports = false;
+  /** True once a reply has carried the id of the history. */
+  knowsHistory = false;
   /** The total size of this client's unanswered requests. */
   bytes = 0;
   /** The number of rounds of notices for which the client has waited since its last reply. */

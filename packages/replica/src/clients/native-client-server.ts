@@ -4,6 +4,7 @@ import type {
   ClientCommands,
   ClientLogin,
   ClientQueries,
+  ClientResults,
   LinkId,
   MemberId,
   RuntimeMessage,
@@ -121,8 +122,12 @@ export class NativeClientServer<M> {
 
   handlers(receive: (link: LinkId, frame: Uint8Array) => void): TransportHandlers {
     const { member } = this;
+    const currentHello = (): Uint8Array => this.admission.hello(false, this.takesIds);
     return {
-      hello: this.admission.hello(false, this.takesIds),
+      // The members may agree on their history after the transport has started.
+      get hello() {
+        return currentHello();
+      },
       self: member.options.self,
       admit: (hello) => {
         const { clientLinks } = member.options.limits;
@@ -363,7 +368,7 @@ export class NativeClientServer<M> {
         to += 1;
       } while (to < numbers.length && bytes + at(lengths, to) <= bound);
       const part = { numbers: numbers.slice(from, to), codes: codes.slice(from, to), lengths: lengths.slice(from, to) };
-      const message = { kind: 'client-results', session, ...part, leader, of } as const;
+      const message = this.withHistory(answers.link, { kind: 'client-results', session, ...part, leader, of });
       const served = answers.link.wantsReports
         ? { applied: this.reads.applied, methods: answers.takeMethods(part.numbers) }
         : undefined;
@@ -371,6 +376,13 @@ export class NativeClientServer<M> {
       from = to;
       fromResult = toResult;
     }
+  }
+
+  private withHistory(state: ClientLink, message: ClientResults): ClientResults {
+    const { history } = this.member;
+    if (state.knowsHistory || history === undefined) return message;
+    state.knowsHistory = true;
+    return { ...message, history };
   }
 
   private send(state: ClientLink, message: RuntimeMessage, raw: readonly Uint8Array[]): void {

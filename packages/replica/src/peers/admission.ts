@@ -196,8 +196,14 @@ export class PeerAdmission<M> {
     // A joining process with an empty data directory connects as a client to ask for the member list.
     if (hello.role === 'client' && hello.presence !== undefined) return undefined;
     if (hello.role !== listener) return wrongListenerRefusal(listener, hello.role);
-    if (listener === 'client') return undefined;
+    if (listener === 'client') return this.clientProblem(hello);
     return this.memberProblem(hello) ?? (this.member.diskHealth.isStalled ? this.member.diskHealth.linkReason : undefined);
+  }
+
+  /** A client that knows a history compares it with the one in this member's hello, so it must wait until there is one. */
+  private clientProblem(hello: Hello): string | undefined {
+    if (hello.history === undefined || this.member.history !== undefined || !this.member.keepsHistory) return undefined;
+    return 'E_NOT_READY: this member does not know yet whether it has the data of the cluster that the client has met. Try another one.';
   }
 
   private memberProblem(hello: Hello): string | undefined {
