@@ -215,7 +215,8 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
 }
 
 /** Called after a peer's snapshot has replaced the state. */
-function restored<M>({ captures, tenures, proposals, reads, eras }: MemberParts<M>): void {
+function restored<M>({ apply, captures, tenures, proposals, reads, eras }: MemberParts<M>): void {
+  apply.listeners.throwUnhandled();
   captures.restored();
   tenures.restored();
   // Commands that the snapshot covers are never applied on this member, so their callers would get no reply. Treat them as if

@@ -7,7 +7,7 @@
 
 // For users.
 export { createReplica } from './create-replica.ts';
-export type { Done, EventListener, LeaderMove, LeaderMoved, Replica, StopOptions } from './replica.ts';
+export type { Done, EventListener, GapListener, LeaderMove, LeaderMoved, Replica, StopOptions } from './replica.ts';
 export type { ReplicaEvent } from './replica-event.ts';
 export type { CancelSignal } from './abort-listeners.ts';
 export type { CallOptions, ExecuteOptions, ReadOptions } from './replica-facade.ts';

@@ -56,3 +56,4 @@ export type { NodeMeter } from './slowness/share-meter.ts';
 export { TimeBudget } from './user-code/time-budget.ts';
 export type { Claim } from './user-code/time-budget.ts';
 export { sharedUserTime, userTimeOf } from './user-code/user-time-of.ts';
+export { addSubscriber } from './apply/listeners.ts';

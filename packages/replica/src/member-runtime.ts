@@ -8,13 +8,14 @@ import { entriesBetween } from './eras/era.ts';
 import type { Feature } from './features/feature-table.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import { checkedRequest } from './membership/request-check.ts';
+import { addSubscriber } from './apply/listeners.ts';
 import { checkedChoice } from './reads/checked-choice.ts';
 import { toPromise } from './replica-facade.ts';
 import type { CallOptions, ExecuteOptions, ReadOptions } from './replica-facade.ts';
 import type { ReplicaHooks } from './replica-hooks.ts';
 import type { ResolvedOptions } from './replica-options.ts';
 import type { ReplicaQueues, ReplicaStatus } from './replica-status.ts';
-import type { Done, EventListener, LeaderMove, LeaderMoved, Replica, StopOptions } from './replica.ts';
+import type { Done, EventListener, GapListener, LeaderMove, LeaderMoved, Replica, StopOptions } from './replica.ts';
 
 /** The implementation of {@link Replica}. It checks the arguments of each call, and passes the call to a component. */
 export class MemberRuntime<M> implements Replica {
@@ -143,12 +144,9 @@ export class MemberRuntime<M> implements Replica {
     return this.parts.member.now() + (options?.timeoutMs ?? this.parts.member.options.limits.requestTimeoutMs);
   }
 
-  subscribe(listener: EventListener): () => void {
+  subscribe(listener: EventListener, onGap?: GapListener): () => void {
     checkCallback(listener, 'listener');
-    // Wrap the listener, so that subscribing the same function twice creates two subscriptions.
-    const own: EventListener = (events, stamp) => listener(events, stamp);
-    this.parts.apply.listeners.ofEvents.add(own);
-    return () => this.parts.apply.listeners.ofEvents.delete(own);
+    return addSubscriber(this.parts.apply.listeners.ofEvents, listener, onGap);
   }
 
   changeMembers(request: MemberRequest, deadlineMs: number, done: MembersDone): void {

@@ -1,7 +1,7 @@
 import type { ConsensusError, Failure, IncarnationProgress, Index, MemberId, Stamp } from '@quorate/interface';
 import type { CancelSignal } from './abort-listeners.ts';
 import type { ExecuteOptions } from './replica-facade.ts';
-import type { Done, EventListener } from './replica.ts';
+import type { Done, EventListener, GapListener } from './replica.ts';
 import type { MemberContact, PeerStatus, ReplicaStatus, SnapshotInfo } from './replica-status.ts';
 
 /**
@@ -118,8 +118,8 @@ export interface ReplicaObserver {
   /** A command was applied. `isReplayed` is true if it may have been committed before this member started. */
   applied(events: readonly object[] | undefined, stamp: Stamp, isReplayed: boolean): void;
   /** Are called after `applied` for each command that is not replayed, as the time for users' code allows. */
-  readonly listeners?: ReadonlySet<EventListener>;
-  /** A snapshot at `index` has replaced the state. `isReplayed` is true if the member had not caught up since it started. */
+  readonly listeners?: ReadonlySet<EventListener & { readonly onGap?: GapListener | undefined }>;
+  /** A snapshot at `index` has replaced the state. `isReplayed` is true if all its commands may precede this member's start. */
   restored(index: Index, isReplayed: boolean): void;
   /** A new version of the state machine has become active. */
   upgraded(): void;

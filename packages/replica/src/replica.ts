@@ -15,6 +15,9 @@ export type Done = (error: ConsensusError | undefined, result: Uint8Array | unde
 /** Receives the events that one command emitted. It is called in log order, before the command's reply is delivered. */
 export type EventListener = (events: readonly object[], stamp: Stamp) => void;
 
+/** Is told, with `E_COMPACTED`, that a snapshot or an imposed state has replaced the state without events. */
+export type GapListener = (error: ConsensusError) => void;
+
 /** A request to move leadership. */
 export interface LeaderMove {
   /** The name or id of the new leader. Default: the other voter that has applied the most. */
@@ -83,8 +86,12 @@ export interface Replica extends ReplicaFacade {
    * this method. A member that is still joining fails with `E_NOT_READY`, unless `evenIfJoining` (default: false) is set.
    */
   capture?(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining?: boolean): void;
-  /** Subscribes to the events of all commands, in log order, as this member applies them. Returns a function that unsubscribes. */
-  subscribe(listener: EventListener): () => void;
+  /**
+   * Subscribes to the events of all commands, in log order, as this member applies them. Returns a function that unsubscribes.
+   * `onGap` is called in place of the commands that a snapshot skips, and after `imposeState`; the subscription continues. Without
+   * `onGap`, its error is thrown as an uncaught exception.
+   */
+  subscribe(listener: EventListener, onGap?: GapListener): () => void;
   /** The hooks that `@quorate/member` uses. Every replica from `createReplica` has them. */
   readonly hooks?: ReplicaHooks;
   /** Returns the member's current status. */

@@ -79,7 +79,11 @@ export class LockApi {
     this.observers = new ElectionObservers(this);
     this.keepAlives = new KeepAliveBatcher(this);
     this.refusals = new DelayedRejections(options.host);
-    this.unsubscribe = options.replica.subscribe((events) => this.onEvents(events as readonly (LockEvent | TreeEvent)[]));
+    // A gap needs no handling here, because `restored` is called for it.
+    this.unsubscribe = options.replica.subscribe(
+      (events) => this.onEvents(events as readonly (LockEvent | TreeEvent)[]),
+      () => undefined,
+    );
   }
 
   get deadlineMs(): number {

@@ -41,10 +41,11 @@ export class LimitAnnouncer {
   constructor(options: AnnouncerOptions) {
     this.options = options;
     // Check after every batch of events too, because the state can grow a lot between two ticks.
-    this.unsubscribe = options.replica.subscribe(() => {
+    const check = (): void => {
       if ((this.isQuiet && needsLimit(options.usage())) || this.hasDiskChanged())
         options.host.endOfTurn(() => this.expectGrowth());
-    });
+    };
+    this.unsubscribe = options.replica.subscribe(check, check);
     this.tick();
   }
 

@@ -83,7 +83,11 @@ export class ProtocolServer implements ZooKeeperServer {
     this.availability = new Availability(options);
     this.freshReads = new FreshReads(options);
     this.memberList = new MemberList(this);
-    this.unsubscribe = options.replica.subscribe((events) => this.notified(events as readonly (LockEvent | TreeEvent)[]));
+    // A gap needs no handling here, because `noticeRestore` finds it.
+    this.unsubscribe = options.replica.subscribe(
+      (events) => this.notified(events as readonly (LockEvent | TreeEvent)[]),
+      () => undefined,
+    );
     this.sweep();
   }
 

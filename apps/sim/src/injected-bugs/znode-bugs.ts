@@ -93,13 +93,13 @@ export const znodeBugs: readonly KnownBug[] = [
     name: 'late-events',
     text: 'watch events are sent after the reply that reflects their change',
     service: withReplica(({ replica, host }) => ({
-      subscribe: (listener) =>
+      subscribe: (listener, onGap) =>
         replica.subscribe((events, stamp) => {
           const ofNodes = events.filter((event) => (event as { readonly type: string }).type.startsWith('node-'));
           const others = events.filter((event) => !ofNodes.includes(event));
           listener(others, stamp);
           host.endOfTurn(() => listener(ofNodes, stamp));
-        }),
+        }, onGap),
     })),
   },
   {

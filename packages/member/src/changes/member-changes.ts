@@ -1,6 +1,7 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Failure, Index, Stamp } from '@quorate/interface';
-import type { EventListener, ReplicaHooks, ReplicaObserver } from '@quorate/replica';
+import type { EventListener, GapListener, ReplicaHooks, ReplicaObserver } from '@quorate/replica';
+import { addSubscriber } from '@quorate/replica/internal';
 import { errorOf } from '../errors/failures.ts';
 import { changeStream, gapError } from './change-stream.ts';
 import type { LoggedEvent, StopSignalOptions } from './change-stream.ts';
@@ -42,6 +43,7 @@ export class MemberChanges implements ReplicaObserver {
   readonly listeners: Set<EventListener> = new Set();
   readonly #parts: ChangesParts;
   #consumers = 0;
+  #hasAskedForIndex = false;
   /** The last index of replayed history, which no consumer in this process is told of. */
   #replayedTo: Index = 0;
   /** The latest event that could not be copied. */
@@ -122,11 +124,15 @@ export class MemberChanges implements ReplicaObserver {
   }
 
   /** Implements `subscribe` for a plain state. */
-  subscribe(listener: EventListener): () => void {
-    // The wrapper makes two subscriptions of the same function distinct.
-    const own: EventListener = (events, stamp) => this.#call(listener, events, stamp);
-    this.listeners.add(own);
-    return () => void this.listeners.delete(own);
+  subscribe(listener: EventListener, onGap?: GapListener): () => void {
+    this.#endReplay();
+    return addSubscriber(this.listeners, (events, stamp) => this.#call(listener, events, stamp), onGap);
+  }
+
+  /** A read index ends the replayed history. Without one, a member whose clock is ahead would take new commands for history. */
+  #endReplay(): void {
+    if (!this.#hasAskedForIndex) this.#parts.hooks.confirm(() => undefined);
+    this.#hasAskedForIndex = true;
   }
 
   /** Implements `events`. */
@@ -136,6 +142,7 @@ export class MemberChanges implements ReplicaObserver {
       let events: readonly object[] = [];
       let taken = 0;
       this.#consumers += 1;
+      this.#endReplay();
       stop.addEventListener('abort', () => {
         if (--this.#consumers === 0 && !this.keepsEvents) this.log.clear(this.log.floor);
       });

@@ -1,6 +1,6 @@
 import { checkCallback, checkCallOptions } from '@quorate/interface';
 import type { ReadReport, Stamp } from '@quorate/interface';
-import type { ExecuteOptions, MemberCalls, ReadOptions } from '@quorate/replica';
+import type { ExecuteOptions, GapListener, MemberCalls, ReadOptions } from '@quorate/replica';
 import { applicationOf } from '@quorate/replica/internal';
 import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
 import type { Observers } from '../changes/observe-replica.ts';
@@ -52,9 +52,10 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
   events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;
   /**
    * Calls `listener` after each command that this member applies, and before the next, with its events, which may be none. Replayed history is
-   * left out, as are the commands in a snapshot from the leader. Returns a function that unsubscribes.
+   * left out. Returns a function that unsubscribes. `onGap` is called with `E_COMPACTED` in place of the commands that a snapshot skips, and
+   * after `imposeState`; the subscription continues. Without `onGap`, that error is thrown as an uncaught exception.
    */
-  subscribe(listener: (events: readonly Event[], stamp: Stamp) => void): () => void;
+  subscribe(listener: (events: readonly Event[], stamp: Stamp) => void, onGap?: GapListener): () => void;
 }
 
 /** The type of the member of a state, as in `MemberOf<typeof counter>`. */
@@ -108,9 +109,9 @@ export function stateMemberOf(
       return watchState(() => decodeResult(machine.query(request)), options, source) as never;
     },
     events: (options) => member.events(options),
-    subscribe(listener) {
+    subscribe(listener, onGap) {
       checkCallback(listener, 'listener');
-      return changes.subscribe((events, stamp) => timed('listener', '', () => listener(events, stamp)));
+      return changes.subscribe((events, stamp) => timed('listener', '', () => listener(events, stamp)), onGap);
     },
     whileLeader: (task, options) => member.whileLeader(withExecute(task, execute), options),
     ready: (options) => member.ready(options),

@@ -459,8 +459,9 @@ export class Apply<M> {
     // dropped.
     this.collector.end();
     this.heldReply = undefined;
-    this.listeners.drop();
     this.member.machine.versionActivated(state.version);
-    this.member.observer?.restored(index, !this.member.replay.isPassed);
+    const isReplayed = this.member.replay.isReplayed({ index, wallMs: state.wallMs }, false);
+    this.member.observer?.restored(index, isReplayed);
+    this.listeners.skipped(index, isReplayed);
   }
 }

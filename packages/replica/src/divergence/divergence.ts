@@ -121,6 +121,7 @@ export class Divergence<M> {
   private release(): void {
     if (this.target !== undefined) this.parts.apply.stopAt(Number.POSITIVE_INFINITY);
     this.target = undefined;
+    this.parts.apply.listeners.throwUnhandled();
   }
 
   private sender(): SendRepair {

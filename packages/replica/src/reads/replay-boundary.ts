@@ -30,8 +30,8 @@ export class ReplayBoundary {
     this.isPassed = true;
   }
 
-  /** Called for each applied command, in log order. `isOwn` is true if this process submitted it. */
-  isReplayed(stamp: Stamp, isOwn: boolean): boolean {
+  /** Called for each applied command, in log order, and for the last one of a snapshot. `isOwn` is true if this process submitted it. */
+  isReplayed(stamp: Pick<Stamp, 'index' | 'wallMs'>, isOwn: boolean): boolean {
     this.isPassed ||= isOwn || (stamp.index > this.storedTo && stamp.wallMs >= this.startedWallMs);
     return !this.isPassed;
   }

@@ -68,9 +68,10 @@ test('a member reports its own metrics and those of its process, also after its 
   for (const name of ['quorate_journal_syncs_total', 'quorate_state_memory_limit_bytes', 'nodejs_eventloop_lag_seconds'])
     expect(text).toContain(`\n${name} `);
   expect(Number(/stage="ready"\} (.*)/u.exec(text)?.[1])).toBeCloseTo(Date.now() / 1000, -2);
-  // A warning about the fields of the request would fail this test.
+  // The fields of a request are not taken for options.
   const route: (request: { url: string }) => string = member.metrics;
-  expect(route({ url: '/metrics' })).toMatch(/^process_/mu);
+  expect(route(new Request('http://localhost/metrics'))).toMatch(/^process_/mu);
+  expect(() => member.metrics({ proces: false } as object)).toThrow('perhaps meant to be process');
   expect(member.metrics({ process: false })).toContain('\nquorate_memory_limit_bytes ');
   expect(member.metrics({ process: false })).not.toMatch(/^(?:process|nodejs)_/mu);
   await member.close();

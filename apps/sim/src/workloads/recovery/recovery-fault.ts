@@ -165,10 +165,13 @@ export class RecoveryFault {
     const [copy] = cluster.copyDisks();
     if (this.setup.kind === 'force' && copy !== undefined) return use(this.survivor(copy));
     const [member] = cluster.running;
-    const stop = member?.replica.subscribe((_events, stamp) => {
-      use(this.backupOf(member.machine, stamp));
-      stop?.();
-    });
+    const stop = member?.replica.subscribe(
+      (_events, stamp) => {
+        use(this.backupOf(member.machine, stamp));
+        stop?.();
+      },
+      () => undefined,
+    );
     return undefined;
   }
 

@@ -88,7 +88,7 @@ export class MemberServer {
         },
         query: (request, level, deadlineMs, done) => replica.query(request, level, deadlineMs, this.timed(done)),
         takesMore: () => replica.takesMore() || this.overloaded(),
-        subscribe: (listener) => replica.subscribe(listener),
+        subscribe: (listener, onGap) => replica.subscribe(listener, onGap),
         status: () => replica.status(),
         queues: () => replica.queues(),
         changeMembers: (request, deadlineMs, done) => replica.changeMembers(request, deadlineMs, done),

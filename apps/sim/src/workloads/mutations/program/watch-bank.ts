@@ -11,18 +11,19 @@ const checkEveryMs = 50;
 export function watchBank({ scene, record, host, replica, machine, count }: BankProcess): void {
   const { changes } = observeReplica(replica, machine, host);
   const violate = (text: string): void => scene.world.ledger.violate('true-watches', `member ${record.id} ${text}`);
-  let heard: { readonly revision: number; readonly index: number } | undefined;
-  changes.subscribe((events, { index }) => {
+  let heard: number | undefined;
+  const onGap = (): void => {
+    heard = undefined;
+    count('watcher told of a gap');
+  };
+  changes.subscribe((events) => {
     for (const { revision } of events as readonly Partial<PaidEvent>[]) {
       if (revision === undefined) continue;
       const previous = revision - (machine.state().upgradedAt === revision - 1 ? 2 : 1);
-      if (heard !== undefined && heard.revision !== previous) {
-        if (heard.revision < previous && changes.log.floor > heard.index) count('watcher told of a gap');
-        else violate(`announced revision ${revision} after ${heard.revision}`);
-      }
-      heard = { revision, index };
+      if (heard !== undefined && heard !== previous) violate(`announced revision ${revision} after ${heard}`);
+      heard = revision;
     }
-  });
+  }, onGap);
   let seen = { wakes: changes.revision, revision: machine.state().revision };
   const check = (): void => {
     const now = { wakes: changes.revision, revision: machine.state().revision };
