@@ -1,5 +1,5 @@
 import { ConsensusError, consensusErrorCodes, encodeText, reportedMethods } from '@quorate/interface';
-import type { ClientResults, LinkId, ReadReport, Transport } from '@quorate/interface';
+import type { ClientResults, ClientResults, LinkId, ReadReport, Transport } from '@quorate/interface';
 import { causeLine } from '@quorate/interface/internal';
 import type { AnswerConsumer } from '../reads/reads.ts';
 import type { ReplySink } from '../commands/waiters.ts';
@@ -43,18 +43,24 @@ export class ClientLink implements AnswerConsumer {
   readonly maxBytes: number;
   up = true;
   wantsReports = false;
-  /** True once a reply has carried the id of the history. */
-  knowsHistory = false;
   /** The total size of this client's unanswered requests. */
   bytes = 0;
   /** The number of rounds of notices for which the client has waited since its last reply. */
   waitedRounds = 0;
   private readonly transport: Transport;
+  private knowsHistory = false;
 
   constructor(transport: Transport, link: LinkId, maxBytes: number) {
     this.transport = transport;
     this.link = link;
     this.maxBytes = maxBytes;
+  }
+
+  /** Adds the id of the history to the first reply that can have it. The hello lacks it if the members have agreed on it later. */
+  withHistory(message: ClientResults, history: string | undefined): ClientResults {
+    if (this.knowsHistory || history === undefined) return message;
+    this.knowsHistory = true;
+    return { ...message, history };
   }
 
   get isGone(): boolean {

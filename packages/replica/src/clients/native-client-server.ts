@@ -4,7 +4,6 @@ import type {
   ClientCommands,
   ClientLogin,
   ClientQueries,
-  ClientResults,
   LinkId,
   MemberId,
   RuntimeMessage,
@@ -23,6 +22,7 @@ import { GuardedRequests } from './guarded-requests.ts';
 import { ClientPolls } from './client-polls.ts';
 import { ClientSessions } from './client-sessions.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
+import { fitsFrame } from './fits-frame.ts';
 import { GuardedLink, refusedSession } from './guarded-link.ts';
 import type { Member } from '../member.ts';
 import type { Proposals } from '../commands/proposals.ts';
@@ -31,9 +31,6 @@ import type { LinkStatus } from '../replica-status.ts';
 import type { CallerCommands } from '../commands/caller-commands.ts';
 import { storedId } from './stored-id.ts';
 import type { Done } from '../replica.ts';
-
-/** The maximum number of commands or reads in one frame from a client. */
-const maxRequestsPerFrame = 65_536;
 
 /**
  * All requests that are shed under load share this error. Only its code is sent, and creating an error costs more than the rest
@@ -202,7 +199,7 @@ export class NativeClientServer<M> {
 
   private take(client: Client, message: RuntimeMessage, raw: Uint8Array): boolean {
     if (message.kind === 'client-commands' || message.kind === 'client-queries') {
-      if (!fits(message.lengths, raw) || (message.kind === 'client-commands' && !this.isValid(message))) return false;
+      if (!fitsFrame(message.lengths, raw) || (message.kind === 'client-commands' && !this.isValid(message))) return false;
       if (client.requests === undefined) this.serve(client, message, raw, Number.POSITIVE_INFINITY);
       else client.requests.take(message, raw);
       return true;
@@ -368,7 +365,7 @@ export class NativeClientServer<M> {
         to += 1;
       } while (to < numbers.length && bytes + at(lengths, to) <= bound);
       const part = { numbers: numbers.slice(from, to), codes: codes.slice(from, to), lengths: lengths.slice(from, to) };
-      const message = this.withHistory(answers.link, { kind: 'client-results', session, ...part, leader, of });
+      const message = answers.link.withHistory({ kind: 'client-results', session, ...part, leader, of }, this.member.history);
       const served = answers.link.wantsReports
         ? { applied: this.reads.applied, methods: answers.takeMethods(part.numbers) }
         : undefined;
@@ -376,13 +373,6 @@ export class NativeClientServer<M> {
       from = to;
       fromResult = toResult;
     }
-  }
-
-  private withHistory(state: ClientLink, message: ClientResults): ClientResults {
-    const { history } = this.member;
-    if (state.knowsHistory || history === undefined) return message;
-    state.knowsHistory = true;
-    return { ...message, history };
   }
 
   private send(state: ClientLink, message: RuntimeMessage, raw: readonly Uint8Array[]): void {
@@ -436,11 +426,4 @@ export class NativeClientServer<M> {
       gatedBytes: 0,
     }));
   }
-}
-
-function fits(lengths: readonly number[], raw: Uint8Array): boolean {
-  if (lengths.length === 0 || lengths.length > maxRequestsPerFrame) return false;
-  let bytes = 0;
-  for (const length of lengths) bytes += length;
-  return bytes === raw.length;
 }
