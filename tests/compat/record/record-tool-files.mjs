@@ -9,7 +9,9 @@ import { planOf, protocolNamed } from '@quorate/sim';
 /** The arguments of quorate-bench for each result. Add a study whose format is new or has changed; its figures need not mean anything. */
 const benchResults = {
   'result.json': 'calibrate --quick --directory .',
-  'calls.json': 'compare --config ../calls.config.mjs --protocols raft --simulated --failover-trials 1 --load-steps 0',
+  'calls.json':
+    'compare --config ../calls.config.mjs --protocols zab --repeats 1 --seconds 1 --warm-up 1 --load-steps 0 --failover-trials 0 ' +
+    '--fault-seeds 0 --detector-seconds 0 --hang-timeout 100 --directory .',
   'load.json':
     'compare --simulated --config ../load.config.mjs --protocols raft,zab --failover-trials 1 --load-steps 1 --bandwidth 1 --hang-timeout 100',
 };
