@@ -137,12 +137,13 @@ export interface StateMachine {
   stateHash?(): number;
   /**
    * Replaces `stateHash` for `compareStates` if the state is large. The returned function is called until it returns the hash, and should
-   * take under a millisecond each time. No command is applied meanwhile. It may be dropped before its end.
+   * take under a millisecond each time. No command is applied meanwhile. It may be dropped before its end. Without a function, this
+   * member is left out of one comparison.
    */
-  stateHashInSteps?(): () => number | undefined;
+  stateHashInSteps?(): (() => number | undefined) | undefined;
   /**
-   * If true, the members compare their hashes after each start and activation, and then within 1 % of their time, and report a difference
-   * (docs/operating/divergence.md). It needs `stateHash` or `stateHashInSteps`. Default: false.
+   * If true, the members compare their hashes after each start and activation, and then within 1 % of their time, and a replay must
+   * reproduce the last one. A member whose state is wrong serves only local reads (docs/operating/divergence.md). It needs `stateHash` or `stateHashInSteps`. Default: false.
    */
   readonly compareStates?: boolean;
   /**

@@ -37,3 +37,4 @@ export { encodeWorkloadQuery, isQueryRefused } from './queries/workload-queries.
 export { timedOf } from './state/deploys/plain-deploys.ts';
 export { slownessSamples } from './slowness-samples.ts';
 export { gauge, prefixedGauge } from './gauge.ts';
+export { mix, mixText } from './state/plain-hash.ts';

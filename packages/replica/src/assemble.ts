@@ -95,7 +95,9 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
 
   const tenures = new TenureManager(member, apply, proposals);
   const versions = new VersionNegotiator<M>(base);
-  const comparison = new StateComparison<M>(base);
+  const comparison: StateComparison<M> = new StateComparison<M>(base, (hashes) =>
+    divergence?.verdicts.take({ hashes, discredited: [] }),
+  );
   const time = new TimeRecorder<M>(base);
   const catchUp = new CatchUp<M>(base);
   const membershipParts = { roster: member.roster, catchUp, ...base };
@@ -114,15 +116,15 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const receive = (link: LinkId, frame: Uint8Array): void => turn.receive(link, frame);
   const listenToJournal = (): void => turn.listenToJournal();
   const [owner, joins] = [new DataOwner(member), new JoinRequests(services)];
-  const startup = new Startup<M>({ owner, joins, receive, listenToJournal, ...services });
-  const shutdown: Shutdown<M> = new Shutdown({ startup, stopComponents: () => components.end('stopped'), ...services });
-  // The groups of a node keep their protocol.
-  const eras = member.share === undefined ? new Eras<M>({ driver, startup, ...services }) : undefined;
-  const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
   const captures = new StateCapture<M>(services);
   const divergence = comparesStates(options)
     ? new Divergence<M>({ captures, transfers: membership.leadership.transfers, ...services })
     : undefined;
+  const startup = new Startup<M>({ owner, joins, receive, listenToJournal, divergence, ...services });
+  const shutdown: Shutdown<M> = new Shutdown({ startup, stopComponents: () => components.end('stopped'), ...services });
+  // The groups of a node keep their protocol.
+  const eras = member.share === undefined ? new Eras<M>({ driver, startup, ...services }) : undefined;
+  const [serve, campaign] = [new SnapshotServe(member, links, snapshots, throttle), new FirstCampaign(member, links)];
   const all = {
     divergence,
     slowness,
@@ -215,7 +217,8 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
 }
 
 /** Called after a peer's snapshot has replaced the state. */
-function restored<M>({ apply, captures, tenures, proposals, reads, eras }: MemberParts<M>): void {
+function restored<M>({ apply, captures, tenures, proposals, reads, eras, divergence }: MemberParts<M>): void {
+  divergence?.verdicts.restored();
   apply.listeners.throwUnhandled();
   captures.restored();
   tenures.restored();

@@ -42,6 +42,7 @@ export { SnapshotDecoder } from './snapshots/snapshot-format.ts';
 export { predecessorOf, successorOf } from './membership/same-address.ts';
 export { EngineScrub } from './checkpoints/engine-scrub.ts';
 export { entriesBetween, eraGap } from './eras/era.ts';
+export { coreHardState } from './eras/stored-era.ts';
 export { sealIn } from './eras/find-seal.ts';
 export { forceAfterCheck } from './backup/force-storage.ts';
 export type { ForceCheck } from './backup/force-storage.ts';

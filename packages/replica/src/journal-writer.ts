@@ -1,10 +1,12 @@
 import { at, invariant, payloadBytes } from '@quorate/interface';
 import type { Index, JournalBatch, Recovered, SnapshotMeta, WriteNumber } from '@quorate/interface';
 import type { Uses } from './components.ts';
+import type { CheckedState } from './divergence/checked-state.ts';
+import { comparesStates } from './features/feature-table.ts';
 import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
 import type { Member } from './member.ts';
 import type { Era } from './eras/era.ts';
-import { wrapHardState } from './eras/stored-era.ts';
+import { coreHardState, storedChecks, wrapHardState } from './eras/stored-era.ts';
 
 /**
  * How long the commit index waits for a batch of the core that stores it at no cost. The deadline is rounded up to a multiple of
@@ -22,6 +24,12 @@ export class JournalWriter<M> {
   durable: WriteNumber = 0;
   /** The size of the entries that the journal has been given, but has not made durable yet. */
   unwrittenBytes = 0;
+  /** The latest record of the checks of the state. Each hard state repeats it. */
+  checked: CheckedState | undefined;
+  /** True until the journal has been given that record. */
+  private hasUnwrittenCheck = false;
+  /** The core's latest hard state, which a new record must repeat in turn. */
+  private hardState: Uint8Array = new Uint8Array(0);
   /** The time at which the commit index is written, or Infinity. */
   private deadlineMs = Number.POSITIVE_INFINITY;
   /** The era of the latest batch. It is ahead of the member's while the first batch of an era is written. */
@@ -49,8 +57,11 @@ export class JournalWriter<M> {
   }
 
   /** Adopts what the journal has recovered. */
-  begin({ commit, snapshot }: Recovered, era: Era | undefined): void {
+  begin({ commit, snapshot, hardState }: Recovered, era: Era | undefined): void {
     this.era = era;
+    if (hardState !== undefined) this.hardState = new Uint8Array(coreHardState(hardState));
+    // A program that no longer compares its state would leave the record outdated.
+    if (comparesStates(this.member.options)) this.checked = storedChecks({ hardState });
     this.marked = snapshot?.index ?? 0;
     this.stored = commit;
     this.member.options.storage.journal.trustsChecksums = true;
@@ -95,6 +106,14 @@ export class JournalWriter<M> {
     this.member.options.storage.journal.flush();
   }
 
+  /** Stores a new verdict at once. A new hash waits for the next batch, like the commit index, so that it costs no sync of its own. */
+  storeChecked(checked: CheckedState & { readonly index: Index }): void {
+    const isUrgent = checked.verdict !== this.checked?.verdict;
+    this.checked = checked;
+    this.hasUnwrittenCheck = true;
+    if (isUrgent) this.appendOwn({ entries: [], commit: Math.max(checked.index, this.stored) });
+  }
+
   /** Marks a snapshot that has no entry of the current era, which the core would ignore. Returns false for any other snapshot. */
   markForCore(meta: SnapshotMeta, done: () => void): boolean {
     if (this.era === undefined || meta.index > this.era.base) return false;
@@ -132,14 +151,14 @@ export class JournalWriter<M> {
 
   /** Stores `applied` as the commit index if that is due. Called once per turn. */
   storeCommit(now: number, applied: Index): void {
-    if (applied <= this.stored || this.inFlight.length > 0) return;
+    if ((applied <= this.stored && !this.hasUnwrittenCheck) || this.inFlight.length > 0) return;
     if (this.configIndex <= this.stored || this.configIndex > applied) {
       // A member that waits for a slow sync is not idle.
       if (this.durable < this.coreWrites) return;
       this.deadlineMs = Math.min(this.deadlineMs, (Math.ceil(now / commitDelayMs) + 1) * commitDelayMs);
       if (now < this.deadlineMs) return;
     }
-    this.appendOwn({ entries: [], commit: applied });
+    this.appendOwn({ entries: [], commit: Math.max(applied, this.stored) });
   }
 
   /** Appends what is still unwritten at a graceful shutdown. Closing the journal flushes it. */
@@ -161,13 +180,27 @@ export class JournalWriter<M> {
     return {
       ...batch,
       compactBelow,
-      ...(batch.hardState && { hardState: wrapHardState({ ...era, formatVersion }, batch.hardState) }),
+      ...(batch.hardState && { hardState: wrapHardState({ ...era, formatVersion }, batch.hardState, this.checked) }),
     };
   }
 
-  private write(given: JournalBatch): void {
+  private withChecked(batch: JournalBatch): JournalBatch {
+    if (batch.hardState === undefined || this.checked === undefined) return batch;
+    return { ...batch, hardState: wrapHardState(undefined, batch.hardState, this.checked) };
+  }
+
+  /** A start compares a hash only if it replays up to its index, so the record waits for a batch with such a commit index. */
+  private carryCheck(batch: JournalBatch): JournalBatch {
+    if (batch.commit < (this.checked?.index ?? 0)) return batch;
+    this.hasUnwrittenCheck = false;
+    return { ...batch, hardState: batch.hardState ?? this.hardState };
+  }
+
+  private write(next: JournalBatch): void {
+    const given = this.hasUnwrittenCheck ? this.carryCheck(next) : next;
     if (given.snapshotMark !== undefined) this.marked = given.snapshotMark.index;
-    const batch = this.era === undefined ? given : this.inEra(this.era, given);
+    if (given.hardState !== undefined) this.hardState = new Uint8Array(given.hardState);
+    const batch = this.era === undefined ? this.withChecked(given) : this.inEra(this.era, given);
     this.stored = Math.max(batch.commit, batch.snapshotMark?.index ?? 0);
     this.deadlineMs = Number.POSITIVE_INFINITY;
     const { meter } = this.member;

@@ -53,6 +53,8 @@ export class MemberRuntime<M> implements Replica {
       snapshot: (deadlineMs, done) => snapshots.calls.begin(apply.applied, deadlineMs, done),
       ...(eras && { changeProtocol: eras.begin.bind(eras) }),
       ...(this.parts.divergence && { imposeState: this.parts.divergence.impose.bind(this.parts.divergence) }),
+      stateProblem: () => member.stateProblem(),
+      standing: member.standing,
       disk: snapshots.guard,
       diskStall: member.diskHealth,
       ageMs: (ordinal) => apply.marks.ageMs(ordinal, apply.clusterMs),

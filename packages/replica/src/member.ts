@@ -12,6 +12,7 @@ import type {
 } from '@quorate/interface';
 import { GuardedMachine } from './apply/guarded-machine.ts';
 import { DiskHealth, type DiskPeers } from './disk-health/disk-health.ts';
+import { newStanding, type Standing } from './divergence/standing.ts';
 import { Roster } from './membership/roster.ts';
 import type { ReplicaEvent } from './replica-event.ts';
 import type { ReplicaObserver } from './replica-hooks.ts';
@@ -64,6 +65,7 @@ export class SharedState<M> {
   readonly patches: Patches | undefined;
   /** The members that could not apply a patch, as of the last comparison of states. */
   readonly failedMembers: Set<MemberId> = new Set();
+  readonly standing: Standing = newStanding();
   readonly memory: MemoryGate<M> = new MemoryGate(this);
   readonly roster: Readonly<Roster<M>>;
   readonly diskHealth: Readonly<DiskHealth<M>>;
@@ -226,9 +228,14 @@ export class SharedState<M> {
     return this.error(code, `this member is ${state}.${advice}`, 'not-applied');
   }
 
+  /** Says why this member's state is wrong, if that is known. */
+  get wrongState(): string | undefined {
+    return this.patches?.failure ?? this.standing.problem;
+  }
+
   /** Returns the error for callers while this member's state is known to be wrong. */
   stateProblem(): ConsensusError | undefined {
-    const text = this.patches?.failure;
+    const text = this.wrongState;
     return text === undefined ? undefined : this.error('E_NOT_READY', text, 'not-applied');
   }
 

@@ -58,6 +58,14 @@ export interface ReplicaHooks {
   changeProtocol?(change: ProtocolChange, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void;
   /** The callback form of a member's `imposeState`. Absent unless states are compared. */
   imposeState?(isCanceled: () => boolean, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void;
+  /** Returns the error for all calls but local reads, while this member's state is known to be wrong. */
+  stateProblem?(): ConsensusError | undefined;
+  /** Whose states are known to be wrong, and which voters are fit to replace them. `onChange` may be set. */
+  readonly standing?: {
+    readonly wrong: readonly MemberId[];
+    readonly healthy: readonly MemberId[];
+    onChange: (() => void) | undefined;
+  };
   /** What keeps the journal from filling the disk. */
   readonly disk?: {
     /** True while the disk has no room for the next snapshot, so that the state must not grow. */

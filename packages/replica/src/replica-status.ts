@@ -87,6 +87,8 @@ export interface ReplicaStatus {
   readonly differing: readonly MemberId[];
   /** Present while states are known to differ. Each side has the names of the members whose states were equal at `index`. */
   readonly divergence?: { readonly index: number; readonly sides: readonly (readonly string[])[] };
+  /** Present while this member refuses calls because its state is wrong. It says why, and how to end that. */
+  readonly stateProblem?: string;
   readonly links: readonly LinkStatus[];
   /** The known reasons why links to members are down. */
   readonly troubles: readonly LinkProblem[];

@@ -14,6 +14,7 @@ import type {
 import { isCheckpointId, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from './apply/applied-state.ts';
 import type { Uses } from './components.ts';
+import type { Divergence } from './divergence/divergence.ts';
 import type { Features } from './features/features.ts';
 import type { Membership } from './membership/membership.ts';
 import type { PeerAdmission } from './peers/admission.ts';
@@ -50,6 +51,7 @@ export interface StartupParts<M> {
   readonly snapshots: Uses<Snapshots<M>, 'coreLimits' | 'checkpoints' | 'begin'>;
   readonly repair: Uses<DamageRepair<M>, 'begin'>;
   readonly clientServer: Uses<NativeClientServer<M>, 'handlers'> | undefined;
+  readonly divergence: Uses<Divergence<M>, 'beginReplay' | 'checkReplay' | 'endReplay'> | undefined;
   readonly listenToJournal: () => void;
   /** Puts a frame into the turn's inbox. The id of a client's link is negated, to tell it from a member's. */
   readonly receive: (link: LinkId, frame: Uint8Array) => void;
@@ -211,6 +213,7 @@ export class Startup<M> {
     // The other snapshots go only once the state has been restored. Without any, the call is left out so that a download can resume.
     if (this.hasUnmarked) this.parts.member.options.storage.snapshots.removeAllBut(marked === undefined ? [] : [marked.id]);
     this.parts.apply.commit(this.recovered?.commit ?? 0, 0, 0);
+    this.parts.divergence?.beginReplay();
     this.replaying = true;
     this.parts.snapshots.checkpoints?.begin();
   }
@@ -218,12 +221,14 @@ export class Startup<M> {
   /** Replays recovered entries for one time slice, and continues the startup when all are applied. Called once per turn. */
   proceed(): void {
     if (!this.replaying) return;
-    const { apply, member, owner } = this.parts;
+    const { apply, member, owner, divergence } = this.parts;
     apply.slice(member.now() + member.options.limits.sliceMs);
-    if (apply.unapplied === 0) {
+    const isChecked = divergence?.checkReplay() ?? true;
+    if (isChecked && apply.unapplied === 0) {
       this.replaying = false;
       owner.claim();
       this.startCore();
+      divergence?.endReplay();
       this.openTransports();
     } else if (apply.due) member.request();
   }
@@ -238,7 +243,7 @@ export class Startup<M> {
       incarnation: identity?.incarnation ?? 0,
       // A joining member's `genesis` is later than the first configurations in its log. With id 0, each of those replaces it.
       genesis: era?.config ?? { ...options.genesis, id: 0 },
-      recovered: era === undefined ? recovered : recoveredIn(era, member.protocols.core, recovered),
+      recovered: recoveredIn(era, member.protocols.core, recovered),
       random: () => options.host.random(),
       limits: this.parts.snapshots.coreLimits,
       now: member.now(),

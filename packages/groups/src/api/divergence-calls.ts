@@ -1,7 +1,7 @@
 import { argumentError, ConsensusError, describeValue } from '@quorate/interface';
 import { imposeState } from '@quorate/member/internal';
 import type { CallOptions, ReplicaStatus } from '@quorate/replica';
-import { plainGroupNamed, refusal } from '../admin/lookups.ts';
+import { groupNamed, refusal } from '../admin/lookups.ts';
 import type { NodeContext } from '../node/node-context.ts';
 
 /** The part of a node's status that concerns the comparison of states. */
@@ -20,7 +20,7 @@ export function divergenceStatus({ replicas }: NodeContext): DivergenceStatus {
 
 export async function imposeGroupState(context: NodeContext, name: string, options: CallOptions | undefined): Promise<void> {
   if (typeof name !== 'string') throw argumentError(`the name of a group must be a string, got ${describeValue(name)}.`);
-  const group = plainGroupNamed(context, name);
+  const group = groupNamed(context, name);
   if (group instanceof ConsensusError) throw group;
   const replica = context.replicas.of(group.id)?.replica;
   if (replica === undefined)

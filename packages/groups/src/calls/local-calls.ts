@@ -29,11 +29,12 @@ export class LocalCalls {
 
   /**
    * Returns the replica that takes a group's calls here. A joiner takes none until it has caught up. A leaving follower takes none either,
-   * because its removal would end the calls in flight with an unknown outcome.
+   * because its removal would end the calls in flight with an unknown outcome. A replica whose state is wrong takes only local reads.
    */
-  serving(group: GroupId): HostedReplica | undefined {
+  serving(group: GroupId, operation: Operation): HostedReplica | undefined {
     const { replicas, directory } = this.context;
     const hosted = replicas.of(group);
+    if (operation !== 'local' && hosted?.stateProblem() !== undefined) return undefined;
     if (hosted === undefined || hosted.isLeader) return hosted;
     return hosted.staysVoter && directory.groups.get(group)?.goal?.includes(hosted.member) !== false ? hosted : undefined;
   }
@@ -41,7 +42,9 @@ export class LocalCalls {
   /** Returns why this node has no serving replica of a group, and lets a waiting one start next. */
   refusal(group: GroupId): ConsensusError {
     const { replicas, options } = this.context;
-    const failure = replicas.wanted(group)?.failure;
+    const hosted = replicas.wanted(group);
+    const [problem, failure] = [hosted?.stateProblem(), hosted?.failure];
+    if (problem !== undefined) return problem;
     if (failure === undefined)
       return new ConsensusError('E_NOT_READY', `${options.name} has no running voter of it`, 'not-applied');
     return new ConsensusError('E_UNAVAILABLE', `its replica on ${options.name} has failed with ${failure.code}`, 'not-applied');
@@ -72,7 +75,7 @@ export class LocalCalls {
   readonly serve: Serve = (_from, request, respond) => {
     const call = decodeCall(request);
     if (call === undefined) return false;
-    const hosted = this.serving(call.group);
+    const hosted = this.serving(call.group, call.operation);
     if (hosted === undefined) respond(this.refusal(call.group));
     else if (call.operation !== 'local' && this.cutOff.stateOf(hosted) === 'cut-off')
       respond(new ConsensusError('E_NOT_READY', reachesNoLeader, 'not-applied'));

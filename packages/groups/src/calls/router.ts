@@ -116,7 +116,7 @@ export class Router {
   /** Returns a reachable node with a replica of a group, if possible the leader's. */
   nodeFor(group: GroupRecord): NodeId | undefined {
     const { network, self } = this.context;
-    const hosted = this.local.serving(group.id);
+    const hosted = this.local.serving(group.id, 'linearizable');
     if (hosted === undefined || this.isCutOff(hosted)) return this.targetsOf(group, false)[0];
     return hosted.leaderNode !== undefined && network.isUp(hosted.leaderNode) ? hosted.leaderNode : self;
   }
@@ -176,7 +176,7 @@ export class Router {
     if (!replicas.isOpen) return this.retry(call, 'this node is starting');
     const group = directory.named(call.name);
     if (group === undefined || group.machine !== (call.machine ?? group.machine)) return this.lookUp(call, group);
-    const hosted = this.local.serving(group.id);
+    const hosted = this.local.serving(group.id, call.operation);
     if (hosted === undefined) return this.forward(call, group);
     const state = call.operation === 'local' ? 'linked' : this.local.cutOff.stateOf(hosted);
     // The call waits here, because a replica would not give it back before its deadline.

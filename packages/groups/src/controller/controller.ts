@@ -99,6 +99,7 @@ export class Controller {
     // The placer weighs groups in whole MiB, and every report makes it run.
     const isLarge = event.type === 'snapshot' && event.stage === 'taken' && event.meta.bytes >= 2 ** 20;
     const leads = hosted.isLeader && (type === 'started' || isLarge);
-    if (leads || type === 'role' || type === 'fatal' || type === 'stopped') this.reporter.onReplica(hosted);
+    const isCompared = type === 'standing' && isPartitionMachineKey(hosted.description.machine);
+    if (leads || isCompared || type === 'role' || type === 'fatal' || type === 'stopped') this.reporter.onReplica(hosted);
   }
 }

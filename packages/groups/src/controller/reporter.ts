@@ -34,8 +34,8 @@ export function reportOf(context: ControlContext, changed?: Iterable<HostedRepli
     isFull: changed === undefined,
     ...(stuck.length > 0 && { stuck }),
     leaders: hosted.filter(leads).map(({ member, replica }) => [member, replica ? outlineOf(replica).snapshot.bytes : 0]),
-    failed: members(({ state }) => state === 'failed'),
-    others: changed === undefined ? [] : members((one) => !leads(one) && one.state !== 'failed'),
+    failed: members(({ needsReplacing }) => needsReplacing),
+    others: changed === undefined ? [] : members((one) => !leads(one) && !one.needsReplacing),
     reachable: outlineOf(directoryReplica).config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
   };
 }
@@ -47,8 +47,8 @@ function stuckEntry({ member, replica, state }: HostedReplica): NonNullable<Repo
   return disk?.isFailing === true ? [[member, 'snapshot']] : [];
 }
 
-function leads({ isLeader, state }: HostedReplica): boolean {
-  return isLeader && state === 'running';
+function leads({ isLeader, state, needsReplacing }: HostedReplica): boolean {
+  return isLeader && state === 'running' && !needsReplacing;
 }
 
 /** Keeps the directory's leader informed. It sends a full report to each new leader, and from then on only changes. */

@@ -1,11 +1,12 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { failure, invariant, isFailure } from '@quorate/interface';
-import type { Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
+import type { ConsensusError, Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
 import { splitCode } from '@quorate/interface/internal';
 import { callEngine, warnOfHang } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaHooks, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { engineKey } from '@quorate/replica/internal';
+import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
 import type { NodeId } from '../identifiers.ts';
 import { hostedReplicaLimits } from '../limits/node-limits.ts';
@@ -16,8 +17,8 @@ import { replicaStorage } from './replica-storage.ts';
 import { VersionLimit } from './version-limit.ts';
 import type { LocalReplicas } from './version-limit.ts';
 
-/** An event of a replica, or the end of its start. A start that fails is reported as `fatal`. */
-export type HostedEvent = ReplicaEvent | { readonly type: 'started' };
+/** An event of a replica, the end of its start, or news of whose states are wrong. A start that fails is reported as `fatal`. */
+export type HostedEvent = ReplicaEvent | { readonly type: 'started' | 'standing' };
 
 /**
  * One replica of a group on this node. It starts at most once in a run of the node, because replies to commands are matched by the
@@ -64,6 +65,21 @@ export class HostedReplica {
     return this.mayStart || this.state === 'starting';
   }
 
+  /**
+   * True if this replica is to be replaced. The wrong replicas of a partition go on voting, and take turns, so that the placer still sees a
+   * quorum. Those of other groups are left to the operator, who can impose any of the states.
+   */
+  get needsReplacing(): boolean {
+    const { wrong = [], healthy = [] } = this.replica?.hooks?.standing ?? {};
+    const isFirstWrong = this.state === 'running' && wrong[0] === this.member && healthy.length > 0;
+    return this.state === 'failed' || (isFirstWrong && isPartitionMachineKey(this.description.machine));
+  }
+
+  /** Returns the error for all calls but local reads, while this replica's state is known to be wrong. */
+  stateProblem(): ConsensusError | undefined {
+    return this.replica?.hooks?.stateProblem?.();
+  }
+
   start(): void {
     invariant(this.mayStart, 'a replica must start at most once');
     this.mayStart = false;
@@ -78,6 +94,8 @@ export class HostedReplica {
       return this.fail(failure('E_USAGE', `machines.${this.description.machine} is invalid: ${String(error)}`, 64));
     }
     this.releaseMemory = this.context.memory?.add(this.description.group, this.replica);
+    const standing = this.replica.hooks?.standing;
+    if (standing !== undefined) standing.onChange = () => this.onStanding();
     if (this.isFirstLeader) this.replica.hooks?.campaign();
     return this.replica.start((problem) => {
       if (problem !== undefined) return this.fail(problem);
@@ -189,6 +207,14 @@ export class HostedReplica {
     // A replica that has moved away is refused by its former peers, which is no cause for a warning.
     if (event.type === 'log' && splitCode(event.text).code === 'E_REMOVED') return undefined;
     return event.type === 'stopped' ? undefined : this.context.options.onEvent({ group: this.description.name, ...event });
+  }
+
+  private onStanding(): void {
+    const { hooks } = this.replica ?? {};
+    const expectsCopy = (hooks?.standing?.wrong.length ?? 0) > 0 && isPartitionMachineKey(this.description.machine);
+    // A replacement must not replay the log, because its code may be what has changed. A snapshot that fails logs its own error.
+    if (expectsCopy && this.stateProblem() === undefined) hooks?.snapshot?.(Number.POSITIVE_INFINITY, () => {});
+    this.notify(this, { type: 'standing' });
   }
 
   private refresh(): void {

@@ -24,7 +24,7 @@ describe('the router', () => {
     const calls = [];
     const run = (operation, done) => (calls.push(operation) === 1 && error ? done(error) : done(undefined, bytes));
     const replica = { submit: (_bytes, _ms, done) => run('command', done), query: (_bytes, how, _ms, done) => run(how, done) };
-    const hosted = { member: 1, description: { group: 1 }, staysVoter: true, replica };
+    const hosted = { member: 1, description: { group: 1 }, staysVoter: true, replica, stateProblem() {} };
     node.replicas = { isOpen: true, of: () => hosted, wanted: () => hosted, all: () => [hosted], watch() {} };
     node.options.limits = defaultNodeLimits;
     node.shared = shareResources(defaultNodeLimits);

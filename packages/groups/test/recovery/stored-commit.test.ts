@@ -12,7 +12,7 @@ describe.each(protocols)('the commit index of a group under %s', (_, core) => {
     const cluster = await TestCluster.start({ core });
     const group = await cluster.run(cluster.node('n1').createGroup('g', kind));
     await cluster.run(group.execute(7));
-    await cluster.advance(2000);
+    await cluster.advance(3000);
     const names = [...cluster.running.keys()];
     const before = names.map((name) => syncsAt(cluster, name));
     await cluster.advance(10_000);

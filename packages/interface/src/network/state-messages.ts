@@ -3,7 +3,7 @@ import type { Index, MemberId } from '../identifiers.ts';
 /** A step of a comparison of states, between the leader and a member that announces the feature. */
 export interface StateCheck {
   readonly kind: 'state-check';
-  /** 1: a member wants a comparison. 2: the leader asks for a hash. 3: a member answers. 4: the leader sends all hashes. */
+  /** 1: a member wants a comparison. 2: the leader asks for a hash. 3: a member answers. 4: the leader sends all hashes. 5, 6: lists that precede them. */
   readonly step: number;
   readonly index: Index;
   /** True after a start, an activation or a repair. Such a comparison does not wait for its turn. */

@@ -63,6 +63,11 @@ export class MemberChanges implements ReplicaObserver {
     return this.#parts.slices;
   }
 
+  /** False while the member knows that its state is wrong. */
+  get isReadable(): boolean {
+    return this.#parts.hooks.stateProblem?.() === undefined;
+  }
+
   /** Why the member has failed, if it has. */
   get failure(): Failure | undefined {
     return this.#failure;
@@ -160,7 +165,7 @@ export class MemberChanges implements ReplicaObserver {
   }
 
   /** Returns the source of `watch`. By default the first state of each is linearizable, so that it never shows replayed history. */
-  sourceOf(isReadable: () => boolean, localBarrier: () => Promise<unknown>): StateSource {
+  sourceOf(localBarrier: () => Promise<unknown>): StateSource {
     const passLocally = (): Promise<boolean> =>
       localBarrier().then(
         () => true,
@@ -171,7 +176,7 @@ export class MemberChanges implements ReplicaObserver {
       );
     return {
       clock: this.clock,
-      run: (work) => this.slices.run(() => (this.isStopped || !isReadable() ? undefined : work())),
+      run: (work) => this.slices.run(() => (this.isStopped || !this.isReadable ? undefined : work())),
       states: (stop, level) => this.#states(stop, level === 'linearizable' ? () => this.#catchUp(stop) : passLocally),
     };
   }

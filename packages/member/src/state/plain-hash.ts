@@ -67,14 +67,16 @@ function mixValue(path: number, value: unknown): number {
   return mix(mix(mix(path, -7), bits.getInt32(0)), bits.getInt32(4));
 }
 
-function mixText(start: number, text: string): number {
+/** Mixes a text into a hash. */
+export function mixText(start: number, text: string): number {
   const { length } = text;
   let hash = mix(start, length);
   for (let i = 1; i < length; i += 2) hash = mix(hash, unitAt.call(text, i - 1) | (unitAt.call(text, i) << 16));
   return length % 2 === 0 ? hash : mix(hash, unitAt.call(text, length - 1));
 }
 
-function mix(hash: number, word: number): number {
+/** Mixes 32 bits into a hash. */
+export function mix(hash: number, word: number): number {
   const product = Math.imul(hash ^ word ^ 0x3c6ef372, 0x2c1b3c6d);
   return product ^ (product >>> 15);
 }

@@ -1,7 +1,6 @@
 import { checkCallback, checkCallOptions } from '@quorate/interface';
 import type { ReadReport, Stamp } from '@quorate/interface';
 import type { ExecuteOptions, GapListener, MemberCalls, ReadOptions } from '@quorate/replica';
-import { applicationOf } from '@quorate/replica/internal';
 import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
 import type { Observers } from '../changes/observe-replica.ts';
 import { watchState } from '../changes/watch.ts';
@@ -76,10 +75,7 @@ export function stateMemberOf(
   const execute = async (command: unknown, options?: ExecuteOptions): Promise<unknown> =>
     decodeReply(await member.execute(encodeCommand(command), options));
   const timed = timedOf(machine);
-  const source = changes.sourceOf(
-    () => applicationOf(machine)?.patches.failure === undefined,
-    () => member.read(nothing, { consistency: 'local' }),
-  );
+  const source = changes.sourceOf(() => member.read(nothing, { consistency: 'local' }));
   return closable({
     listMembers,
     reconfigure,

@@ -45,21 +45,9 @@ it.each([0, 1])(
 it.each(['a', 'c'])('the leader a runs mutations on the state that %s has imposed under load', async (source) => {
   const cluster = await new Deployed({ state: notes }).start();
   await cluster.send('a', { type: 'add' });
-  // The trial would refuse an upgrade that differs between members, so this upgrade differs only once it is active.
-  const ownerAt = (name: string) => (cluster.get(name).status().machine.versionInForce > 1 ? name : '');
-  for (const name of 'abc')
-    await cluster.deploy(
-      {
-        ...notes,
-        version: 2,
-        minVersion: 1,
-        initialVersion: 1,
-        upgrade: (state: { owner: string }) => (state.owner = ownerAt(name)),
-      },
-      [name],
-    );
-  await cluster.world.until(() => cluster.get(source).status().divergence !== undefined);
   await cluster.lead('a');
+  await cluster.advance(1000);
+  cluster.liveStates.get(source)().owner = source;
   const stop = cluster.load('b', () => ({ type: 'add' }));
   await cluster.world.run(cluster.get(source).imposeState());
   const count = 1 + (await stop());

@@ -175,7 +175,8 @@ describe('a large state', () => {
     const limit = { heapBytes: 2 ** 30, totalBytes: 2 ** 30 };
     cluster.memory = { limit, allocated: () => ({ heapBytes: bytes, totalBytes: bytes }), collectGarbage: () => undefined };
     cluster.crash('a');
-    const member = (await cluster.open('a')) as unknown as MemberOf<typeof notes>;
+    // A hash walks the state too.
+    const member = (await cluster.open('a', { state: { ...notes, compareStates: false } })) as unknown as MemberOf<typeof notes>;
     await run(member.execute({ type: 'fill', count: 20_000 }));
     await run(member.execute({ type: 'probe' }));
     onWork = () => void ((world.nowMs += 10), walks++);

@@ -7,17 +7,17 @@ import { add, local, shop } from './shop.ts';
 const pay = { type: 'set', path: 'orders.a.isPaid', value: true };
 const paid = { total: 1, orders: { a: { isPaid: true } } };
 
-/** The leader is a. Each member names the only order as `keys` says, by an upgrade whose trials all agree. */
+/** The leader is a. Each member names the only order as `keys` says, which no comparison has found yet. */
 async function diverged(core, keys: Record<string, string>, options = {}) {
-  const cluster = await new Deployed({ core: core(), state: shop({ total: 0 }, options) }, Object.keys(keys)).start();
+  const state = shop({ total: 0, orders: {} }, options);
+  const cluster = await new Deployed({ core: core(), state }, Object.keys(keys)).start();
   await cluster.send('a', add);
-  for (const [name, key] of Object.entries(keys)) {
-    const isActive = () => cluster.get(name).status().machine.versionInForce > 1;
-    const upgrade = (state) => void (state.orders = { [isActive() ? key : 'trial']: {} });
-    await cluster.deploy(shop({ total: 0 }, { version: 2, upgrade, ...options }), [name]);
-  }
   await cluster.lead('a');
-  cluster.errors.length = 0;
+  await cluster.advance(5000);
+  for (const [name, key] of Object.entries(keys)) {
+    cluster.liveStates.get(name)().orders[key] = {};
+    await cluster.world.run(cluster.get(name).snapshot());
+  }
   return cluster;
 }
 
@@ -37,7 +37,7 @@ describe.each(protocols)('over %s', (_, core) => {
     expect(values.items.slice(1)).toEqual([paid]);
     cluster.crash('a');
     cluster.crash('b');
-    await cluster.open('b', { state: shop({ total: 0 }, { version: 2 }) });
+    await cluster.open('b');
     expect(await cluster.states()).toEqual(times(2, paid));
     expect(obstacles(cluster)).toEqual([]);
   });
@@ -56,11 +56,7 @@ describe.each(protocols)('over %s', (_, core) => {
     ])
       await expect(cluster.world.run(call())).rejects.toMatchObject(unready);
     await expect(cluster.lead('b')).rejects.toThrow(/could not apply a patch/u);
-    cluster.isolate('a');
-    await cluster.roles('a');
-    cluster.isolate('a', 'heal');
-    await cluster.advance(8000);
-    expect(cluster.get('a').status().settled).toBe(true);
+    await expect(cluster.send('a', add)).rejects.toMatchObject(unready);
     await cluster.world.run(b.imposeState());
     expect(await cluster.states()).toEqual(times(3, { total: 1, orders: { b: {} } }));
     expect(await cluster.send('b', add)).toBe(2);
@@ -69,18 +65,17 @@ describe.each(protocols)('over %s', (_, core) => {
 
 test('no state is replaced while a missing voter may hold the same, nor by one that has failed too', async () => {
   const cluster = await diverged(raft, { a: 'a', b: 'b', c: 'c' });
-  const state = shop({ total: 0 }, { version: 2 });
   await cluster.close('c');
   await cluster.send('a', pay);
   await cluster.advance(3000);
   cluster.crash('a');
-  await cluster.open('c', { state });
+  await cluster.open('c');
   await cluster.advance(8000);
   expect([...new Set(obstacles(cluster))]).toEqual([
     expect.stringContaining('too few voters'),
     expect.stringContaining('no running member'),
   ]);
-  await cluster.open('a', { state });
+  await cluster.open('a');
   await cluster.advance(8000);
   expect(await cluster.states()).toEqual(times(3, paid));
 });

@@ -5,14 +5,16 @@ import { type Add, Cluster, counter, type Counter, protocols } from '../fixtures
 
 const doubling = { ...counter, apply: (state: Counter, { add = 0 }: Add) => (state.total += 2 * add) };
 const sidesOf = ({ members }: Cluster) => [...members.values()].map((member) => member.status().divergence?.sides);
-const totalsOf = ({ members, world }: Cluster) =>
-  world.run(Promise.all([...members.values()].map((member) => member.read(({ total }) => total))));
+const totalsOf = ({ members, world }: Cluster, consistency = 'linearizable') =>
+  world.run(Promise.all([...members.values()].map((member) => member.read(({ total }) => total, { consistency }))));
 const thrice = <T>(value: T): T[] => [value, value, value];
 
 /** Returns an idle cluster in which c has 10 and the others 5, although all run the same code now. */
 async function diverged(options: object = {}): Promise<Cluster> {
-  const cluster = await new Cluster(options).start((name) => (name === 'c' ? { state: doubling } : {}));
+  const cluster = await new Cluster(options).start();
   await cluster.execute('c', { add: 5 });
+  await cluster.world.advance(5000);
+  cluster.liveStates.get('c')().total = 10;
   await cluster.world.run(cluster.get('c').snapshot());
   cluster.crash('c');
   await cluster.open('c');
@@ -31,9 +33,12 @@ describe.each(protocols)('over %s', (_name, core) => {
     await cluster.world.advance(5000);
     expect(sidesOf(cluster)).toEqual(thrice([['a', 'b'], ['c']]));
     expect(['a', 'c'].map((name) => cluster.get(name).status().differing.length)).toEqual([1, 2]);
-    await cluster.execute('c', { add: 1 });
+    await cluster.execute('b', { add: 1 });
     await cluster.world.advance(5000);
-    expect(cluster.errors).toEqual(thrice(expect.stringContaining('a, b have one state; c has another')));
+    expect(cluster.errors).toEqual([
+      expect.stringContaining('has not reproduced the state'),
+      ...thrice(expect.stringContaining('a, b have one state; c has another')),
+    ]);
   });
 
   test.each([
@@ -88,7 +93,8 @@ test('two calls at once do not swap the states', async () => {
   const results = await cluster.world.run(Promise.allSettled(['a', 'c'].map((name) => cluster.get(name).imposeState())));
   expect(results).toMatchObject([{ reason: { code: 'E_UNAVAILABLE' } }, { reason: { outcome: 'not-applied' } }]);
   await cluster.execute('a', { add: 1 });
-  expect(await totalsOf(cluster)).toEqual([6, 6, 11]);
+  await cluster.world.advance(100);
+  expect(await totalsOf(cluster, 'local')).toEqual([6, 6, 11]);
 });
 
 test('an upgrade that differs is reported without a command', async () => {

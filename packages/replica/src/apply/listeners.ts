@@ -20,6 +20,8 @@ const noEvents: readonly object[] = [];
 export class Listeners<M> {
   /** Those of `Replica.subscribe`, which are told only of commands with events. */
   readonly ofEvents: Set<Subscriber> = new Set();
+  /** True if commands were applied to a wrong state, and the subscribers have not been told of that gap. */
+  hasWithheld = false;
   private readonly member: Member<M>;
   /** The listeners of the current command. Those before `next` have been told. */
   private due: readonly EventListener[] = [];
@@ -74,7 +76,8 @@ export class Listeners<M> {
       ...(isReplayed && !this.hasToldHistory ? [] : this.ofEvents),
     ];
     this.drop();
-    const text = `subscribe cannot report the changes up to entry ${index}, because a snapshot or an imposed state has replaced this member's state. Pass a function as the second argument of subscribe, and read the state again in it.`;
+    this.hasWithheld = false;
+    const text = `subscribe cannot report the changes up to entry ${index}, because this member's state was wrong, or was replaced by a snapshot or an imposed state. Pass a function as the second argument of subscribe, and read the state again in it.`;
     for (const { onGap } of missing) {
       const error = member.error('E_COMPACTED', text, 'not-applied');
       try {

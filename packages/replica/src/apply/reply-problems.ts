@@ -1,9 +1,9 @@
 import type { ConsensusError } from '@quorate/interface';
 import type { Member } from '../member.ts';
 
-/** A member that has failed to apply a patch cannot tell whether any member will keep the effect of a command. */
+/** A member whose state is wrong knows neither the right reply to a command, nor whether any member will keep its effect. */
 export function unconfirmed<M>(member: Member<M>): ConsensusError | undefined {
-  const text = member.patches?.failure;
+  const text = member.wrongState;
   return text === undefined ? undefined : member.error('E_STATE_MACHINE', text, 'unknown');
 }
 

@@ -23,8 +23,12 @@ export class StateComparison<M> {
   private readonly rounds = new Map<number, Round>();
   /** The newest result for each member. */
   private readonly verdicts = new Map<MemberId, { readonly ordinal: number; readonly differs: boolean }>();
+  private readonly onHashes: (hashes: ReadonlyMap<MemberId, number>) => void;
+  private reportedOrdinal = 0;
 
-  constructor(parts: { member: Member<M>; features: PeerFeatures; links: PeerLinks }) {
+  /** `onHashes` gets the newest round with this member's hash, unless `compareStates` judges the states by a hash of its own. */
+  constructor(parts: { member: Member<M>; features: PeerFeatures; links: PeerLinks }, onHashes: StateComparison<M>['onHashes']) {
+    this.onHashes = onHashes;
     this.member = parts.member;
     this.features = parts.features;
     this.links = parts.links;
@@ -65,6 +69,10 @@ export class StateComparison<M> {
     const round = rounds.get(ordinal) ?? new Map<MemberId, number>();
     rounds.set(ordinal, round.set(from, hash));
     this.judge(ordinal, round, round.size === member.roster.config.members.length);
+    if (member.options.stateMachine.compareStates !== true && round.has(member.options.self) && ordinal >= this.reportedOrdinal) {
+      this.reportedOrdinal = ordinal;
+      this.onHashes(round);
+    }
     if (rounds.size <= maxRounds) return;
     const oldest = Math.min(...rounds.keys());
     this.judge(oldest, rounds.get(oldest) ?? round, true);

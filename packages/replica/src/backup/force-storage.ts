@@ -17,7 +17,7 @@ import { appendDurably, recoveryEntries, tokenJumpEntry } from './recovery-entri
 import type { StampedRecovery } from './recovery-entries.ts';
 import type { Era } from '../eras/era.ts';
 import { findSeal } from '../eras/find-seal.ts';
-import { coreHardState, storedEra, wrapHardState } from '../eras/stored-era.ts';
+import { coreHardState, storedChecks, storedEra, wrapHardState } from '../eras/stored-era.ts';
 
 /** Describes the surviving member for {@link forceStorage}. */
 export interface ForceOptions {
@@ -136,5 +136,6 @@ function singleMemberBatch(
     ),
   );
   if (era === undefined || hardState === undefined) return { entries, commit: next };
-  return { entries, commit: next, hardState: wrapHardState({ ...era, quorumSizes: undefined }, coreHardState(hardState)) };
+  const wrapped = wrapHardState({ ...era, quorumSizes: undefined }, coreHardState(hardState), storedChecks({ hardState }));
+  return { entries, commit: next, hardState: wrapped };
 }

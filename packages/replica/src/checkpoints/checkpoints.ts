@@ -189,7 +189,8 @@ export class Checkpoints<M> {
     engine.whenIdle(() => {
       exports.release();
       const isHealthy = member.state === 'stopping' && member.core !== undefined && member.machine.engineFailure === undefined;
-      if (!isHealthy || !this.marking.isBetweenCommands || apply.applied <= this.begun.index) return engine.close(done);
+      if (!isHealthy || member.wrongState !== undefined || !this.marking.isBetweenCommands || apply.applied <= this.begun.index)
+        return engine.close(done);
       return this.store(undefined, (stored) => engine.close((problem) => done(isFailure(stored) ? stored : problem)));
     });
   }
@@ -197,6 +198,8 @@ export class Checkpoints<M> {
   private isDue(pressure: number): boolean {
     const { last, apply, member } = this;
     if (this.exports.needsCheckpoint(last)) return true;
+    // The earlier code can compute the right state again as long as the engine has not stored the wrong one.
+    if (member.wrongState !== undefined && pressure < 1 && this.begun.index >= 0) return false;
     // The marked checkpoint may be gone, and then peers need another to be offered.
     if (last !== undefined && last.meta === undefined && this.canMark() && this.marking.nextMeta('') !== undefined) return true;
     if (apply.applied <= this.begun.index) return false;

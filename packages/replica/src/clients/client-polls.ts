@@ -49,9 +49,11 @@ export class ClientPolls<M> {
     this.handler.poll(request, done, query);
   }
 
-  /** Returns the read that the poll stands for, as the guard allows it. */
+  /** Returns the read that the poll stands for, as the guard and the member's state allow it. */
   private check(guard: GuardedLink | undefined, request: Uint8Array): Uint8Array | ConsensusError {
     const { guardedAs } = this.handler;
+    const problem = this.member.stateProblem();
+    if (problem !== undefined) return problem;
     const query = this.handler.queryOf?.(request);
     if (guard === undefined) return query ?? guardedAs;
     if (query !== undefined) return guard.check(query, 'query');

@@ -63,7 +63,8 @@ export class CallerCommands<M> {
     const { apply } = this.parts;
     // The error E_STATE_MACHINE with an unknown outcome reports an invalid reply of the first attempt.
     const isFinal = error === undefined || (error.code === 'E_STATE_MACHINE' && error.outcome === 'unknown');
-    const first = isFinal ? undefined : apply.commandIds.find(id.text, apply.clusterMs);
+    const first =
+      isFinal || this.parts.member.wrongState !== undefined ? undefined : apply.commandIds.find(id.text, apply.clusterMs);
     if (first?.reply !== undefined && first.checksum === id.checksum) done(undefined, first.reply.slice());
     else done(error, result);
   }

@@ -99,8 +99,8 @@ export class PatchProposals<M> {
   ): Uint8Array | ConsensusError {
     const { member, apply } = this.parts;
     const { reader, patches } = this;
-    if (patches.failure !== undefined)
-      return member.error('E_STATE_MACHINE', `The leader reports: ${patches.failure}`, 'not-applied');
+    if (member.wrongState !== undefined)
+      return member.error('E_STATE_MACHINE', `The leader reports: ${member.wrongState}`, 'not-applied');
     const obstacle = patches.isOpen ? this.shapeObstacle() : this.obstacle();
     if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
     invariant(patches.isOpen && reader.read(envelope) === 'ok', 'only a valid command joins a chain that has begun');

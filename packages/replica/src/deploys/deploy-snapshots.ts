@@ -30,9 +30,9 @@ export class DeploySnapshots<M> {
   stage: 'running' | 'catching-up' | 'writing' | 'done' = 'running';
   private activatedAt: Index = 0;
   private readonly parts: DeploySnapshotParts<M>;
-  private readonly application: Application;
+  private readonly application: Application | undefined;
 
-  constructor(parts: DeploySnapshotParts<M>, application: Application) {
+  constructor(parts: DeploySnapshotParts<M>, application: Application | undefined) {
     this.parts = parts;
     this.application = application;
   }
@@ -48,7 +48,8 @@ export class DeploySnapshots<M> {
   firstCommand({ index, version: written = 1 }: Stamp): void {
     const { member, snapshots } = this.parts;
     const { version } = member.options.stateMachine;
-    if (written >= version || this.application.patches.history === 'patches' || !member.replay.wasStored(index)) return;
+    if (this.application === undefined || written >= version) return;
+    if (this.application.patches.history === 'patches' || !member.replay.wasStored(index)) return;
     if (isFinalSnapshot(snapshots.current?.id, member.options.self, (member.identity?.incarnation ?? 0) - 1)) return;
     member.log(
       'warn',
@@ -76,11 +77,20 @@ export class DeploySnapshots<M> {
     if (this.stage !== 'done' && this.isNeeded) this.finish('the time was up. Give close() a higher timeoutMs.');
   }
 
-  private get isNeeded(): boolean {
+  /** True if a restart would run the program's code on old entries, and must get the same state from them. */
+  get replaysCode(): boolean {
     const { apply, snapshots } = this.parts;
-    const { patches, shape } = this.application;
-    const codeRanAt = patches.hasRunCommands || shape.needsSnapshot ? apply.changedAt : this.activatedAt;
-    return codeRanAt > (snapshots.current?.index ?? 0) && patches.failure === undefined;
+    const { application } = this;
+    const hasRunCode = application === undefined || application.patches.hasRunCommands || application.shape.needsSnapshot;
+    return (
+      (hasRunCode ? apply.changedAt : this.activatedAt) > (snapshots.current?.index ?? 0)
+    );
+  }
+
+  /** An engine takes its own checkpoint when it closes. */
+  private get isNeeded(): boolean {
+    const { wrongState, options } = this.parts.member;
+    return this.replaysCode && wrongState === undefined && options.stateMachine.durable === undefined;
   }
 
   private write(): void {

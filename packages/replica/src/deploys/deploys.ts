@@ -30,7 +30,7 @@ export interface Deploys<M> {
 
 const replaceAdvice = ' With compareStates: false that cannot be told, so remove this member, and add it again without its data.';
 
-/** Connects an application to its member, and creates the components that protect its deploys. Other state machines get none. */
+/** Connects an application to its member, and creates the components that protect its deploys. Of other state machines, those that compare their states get the snapshots. */
 export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
   const { member, apply, features, clock } = parts;
   const application = applicationOf(member.options.stateMachine);
@@ -55,7 +55,8 @@ export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
     mayPredatePreview5: () => !apply.commandIds.isUsed && member.identity?.diskId.includes(commandIdDiskMark) !== true,
   });
   return {
-    deploySnapshots: application && new DeploySnapshots<M>(parts, application),
+    deploySnapshots:
+      application || member.options.stateMachine.compareStates ? new DeploySnapshots<M>(parts, application) : undefined,
     newFields: application?.patches.areMade === true ? new NewFields<M>(parts, application) : undefined,
     trials: application && new UpgradeTrials<M>(parts, application),
   };

@@ -41,10 +41,18 @@ export class Difference<M> {
     this.found = [];
   }
 
-  status(): Partial<Pick<ReplicaStatus, 'differing' | 'divergence'>> {
-    const { sides, index } = this;
+  status(): Partial<Pick<ReplicaStatus, 'differing' | 'divergence' | 'stateProblem'>> {
+    const { wrongState } = this.member;
+    return { ...this.differences(), ...(wrongState !== undefined && { stateProblem: wrongState }) };
+  }
+
+  private differences(): Partial<Pick<ReplicaStatus, 'differing' | 'divergence'>> {
+    const { sides, index, member } = this;
+    const { self, name, compareStatesEvery } = member.options;
+    // A state that differs only from its own past must raise the same alerts.
+    if (sides.length === 0 && index > 0 && member.standing.problem !== undefined)
+      return { divergence: { index, sides: [[name]] }, ...(compareStatesEvery === 0 && { differing: [self] }) };
     if (sides.length === 0) return {};
-    const { self, compareStatesEvery } = this.member.options;
     const differing = sides.filter((side) => !side.includes(self)).flat();
     return { divergence: { index, sides: this.names() }, ...(compareStatesEvery === 0 && { differing }) };
   }

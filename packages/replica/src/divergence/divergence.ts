@@ -4,27 +4,52 @@ import type { DivergenceParts } from './divergence-parts.ts';
 import { type Comparison, sourceOfHealing } from './healing.ts';
 import { RepairCall } from './repair-call.ts';
 import { repairSteps, RepairTarget, type SendRepair } from './repair-target.ts';
+import { ReplayCheck } from './replay-check.ts';
 import { StateChecks } from './state-checks.ts';
+import { Verdicts } from './verdicts.ts';
 
 const healingMs = 60_000;
+/** A quiescent group has no other cause for the turns in which its leader looks for a successor. */
+const handOverRetryMs = 100;
 const imposeAdvice = 'Start all members. If that does not help, call imposeState on the member whose state is to be kept.';
 
 /** Finds and ends differences between the members' states. Both stop the applying of entries, so a repair suspends the comparisons. */
 export class Divergence<M> {
   readonly difference: Difference<M>;
+  readonly verdicts: Verdicts<M>;
   private readonly parts: DivergenceParts<M>;
   private readonly checks: StateChecks<M> | undefined;
   private call: RepairCall<M> | undefined;
   private target: RepairTarget<M> | undefined;
+  private replay: ReplayCheck<M> | undefined;
   private token = 0;
+  private handOverAtMs = Number.POSITIVE_INFINITY;
   /** Why this member could not heal itself, as last logged. */
   private obstacle: string | undefined;
 
   constructor(parts: DivergenceParts<M>) {
     this.parts = parts;
     this.difference = new Difference(parts.member);
+    this.verdicts = new Verdicts(parts);
     if (parts.member.options.stateMachine.compareStates === true)
-      this.checks = new StateChecks(parts, this.difference, (comparison) => this.heal(comparison));
+      this.checks = new StateChecks(parts, this, (comparison) => this.heal(comparison));
+  }
+
+  /** Called when a start knows the entries that it will replay. */
+  beginReplay(): void {
+    const { writer, apply } = this.parts;
+    if (this.checks !== undefined) this.replay = new ReplayCheck(this.parts, writer.checked ?? {}, apply.committed);
+  }
+
+  /** Called after each slice of that replay. Returns false while the start must wait for a hash. */
+  checkReplay(): boolean {
+    return this.replay?.proceed() ?? true;
+  }
+
+  /** Called after that replay, before the member serves anything. */
+  endReplay(): void {
+    this.verdicts.begin(this.parts.writer.checked ?? {}, this.replay?.isReproduced);
+    this.replay = undefined;
   }
 
   impose(
@@ -49,14 +74,15 @@ export class Divergence<M> {
   proceed(now: number): void {
     if (this.parts.member.state !== 'running') return this.giveUpAll();
     this.call?.proceed(now);
-    if (this.parts.member.failedMembers.size > 0) this.handOver(now);
+    this.verdicts.followConfig();
+    this.handOver(now);
     if (this.target?.isOver(now) === true) this.release();
     if (this.target === undefined) this.checks?.proceed(now);
     else this.target.proceed();
   }
 
   nextDeadlineMs(): number {
-    return Math.min((this.target ?? this.checks)?.deadlineMs ?? Infinity, this.call?.deadlineMs ?? Infinity);
+    return Math.min((this.target ?? this.checks)?.deadlineMs ?? Infinity, this.call?.deadlineMs ?? Infinity, this.handOverAtMs);
   }
 
   receive(from: MemberId, message: StateCheck | StateRepair, raw: Uint8Array): void {
@@ -66,7 +92,10 @@ export class Divergence<M> {
     if (step === repairSteps.end) return this.target?.source === from ? this.release() : undefined;
     if (step === repairSteps.hold && this.target === undefined) {
       this.checks?.reset();
-      this.target = new RepairTarget(this.parts, this.sender(), { source: from, timeoutMs: value });
+      this.target = new RepairTarget({ ...this.parts, verdicts: this.verdicts }, this.sender(), {
+        source: from,
+        timeoutMs: value,
+      });
     }
     if (this.target?.source !== from) return this.sender()(from, { step: repairSteps.refused, token, value: 0 });
     this.target.take(message, raw);
@@ -79,14 +108,20 @@ export class Divergence<M> {
 
   giveUpAll(): void {
     this.checks?.reset();
+    this.handOverAtMs = Number.POSITIVE_INFINITY;
     this.release();
     this.call?.fail('E_STOPPED', 'this member has stopped. Start it, and repeat the call.');
   }
 
-  /** A leader that cannot heal itself makes way for a voter that can run mutations. */
+  /** A leader whose state is wrong makes way for a healthy voter, unless it is about to heal itself. */
   private handOver(now: number): void {
-    const { member, transfers } = this.parts;
-    if (member.leading && this.obstacle !== undefined && member.patches?.failure !== undefined) transfers.start(0, now);
+    const { member, transfers, links } = this.parts;
+    this.handOverAtMs = Number.POSITIVE_INFINITY;
+    if (member.wrongState === undefined || !member.leading || this.target !== undefined) return;
+    const cannotHeal = member.patches?.failure === undefined || this.obstacle !== undefined;
+    if (!cannotHeal || !member.standing.healthy.some((id) => links.linkOf(id) !== undefined)) return;
+    transfers.start(0, now);
+    this.handOverAtMs = now + handOverRetryMs;
   }
 
   /** Every member gets the same comparison, and does its own part. */
@@ -106,16 +141,8 @@ export class Divergence<M> {
 
   private refusal(): ConsensusError | undefined {
     const { member } = this.parts;
-    if (this.call !== undefined)
-      return member.error(
-        'E_CHANGE_IN_PROGRESS',
-        'this member is imposing its state already. Wait for that call.',
-        'not-applied',
-      );
-    if (member.options.stateMachine.durable === undefined) return undefined;
-    const text =
-      'a state on disk cannot be imposed. Make this member the leader, take a snapshot, and replace the members that differ with new ones.';
-    return member.error('E_USAGE', text, 'not-applied');
+    if (this.call === undefined) return undefined;
+    return member.error('E_CHANGE_IN_PROGRESS', 'this member is imposing its state already. Wait for that call.', 'not-applied');
   }
 
   private release(): void {

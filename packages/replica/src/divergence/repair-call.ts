@@ -21,7 +21,8 @@ interface Request {
 
 /**
  * Makes all members take this member's state. They stop applying at a common index, replace their states there, and go on. Each then takes
- * a snapshot and drops the log before it, so that neither a restart nor a new member computes another state again.
+ * a snapshot and drops the log before it, so that neither a restart nor a new member computes another state again. A state on disk is not
+ * sent: the members that differ learn that they must be replaced.
  *
  * Each order waits for the answers of all members to the one before. Nothing records the repair, so none of them may be absent.
  */
@@ -105,6 +106,7 @@ export class RepairCall<M> {
     const { member, apply } = this.parts;
     if (this.source === undefined) {
       this.deadlineMs = this.request.deadlineMs;
+      if (member.options.stateMachine.durable !== undefined) return this.order(repairSteps.replace, 0);
       const reader = member.machine.snapshot();
       if (reader === undefined) return this.fail('E_STATE_MACHINE', "the state machine's snapshot failed. See the log event.");
       const head = encodeReplicaState(replicaStateOf(apply, member.versionInForce));

@@ -1,6 +1,9 @@
 import type { Index, LinkId, MemberId, SnapshotSink, StateRepair } from '@quorate/interface';
 import { SnapshotDecoder } from '../snapshots/snapshot-format.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
+import type { Verdicts } from './verdicts.ts';
+
+type TargetParts<M> = DivergenceParts<M> & { readonly verdicts: Verdicts<M> };
 
 /** The orders of a repair, in their sequence, and the two answers. */
 export const repairSteps = { hold: 1, reach: 2, write: 3, replace: 4, store: 5, end: 6, done: 7, refused: 8 } as const;
@@ -12,7 +15,7 @@ export type SendRepair = (to: MemberId, message: Omit<StateRepair, 'kind'>, raw?
 export class RepairTarget<M> {
   readonly source: MemberId;
   readonly deadlineMs: number;
-  private readonly parts: DivergenceParts<M>;
+  private readonly parts: TargetParts<M>;
   private readonly send: SendRepair;
   private readonly link: LinkId | undefined;
   private readonly decoder: SnapshotDecoder;
@@ -21,7 +24,7 @@ export class RepairTarget<M> {
   private order: { readonly message: StateRepair; readonly raw: Uint8Array } | undefined;
   private lastToken = 0;
 
-  constructor(parts: DivergenceParts<M>, send: SendRepair, call: { source: MemberId; timeoutMs: number }) {
+  constructor(parts: TargetParts<M>, send: SendRepair, call: { source: MemberId; timeoutMs: number }) {
     this.parts = parts;
     this.send = send;
     this.source = call.source;
@@ -44,13 +47,14 @@ export class RepairTarget<M> {
   proceed(): void {
     if (this.order === undefined) return;
     const { message, raw } = this.order;
-    const { apply, snapshots } = this.parts;
+    const { apply, snapshots, verdicts } = this.parts;
     const answer = (step: 'done' | 'refused'): void =>
       this.send(this.source, { step: repairSteps[step], token: message.token, value: this.index });
     if (message.step === repairSteps.store) {
       // A snapshot at the index of the repair may hold the old state, and a core ignores a second one there.
       if (apply.applied <= this.index) return;
       this.order = undefined;
+      if (verdicts.verdict === 'superseded') return answer('done');
       return snapshots.calls.begin(apply.applied, this.deadlineMs, (error) => answer(error === undefined ? 'done' : 'refused'));
     }
     const result = this.follow(message, raw);
@@ -60,7 +64,7 @@ export class RepairTarget<M> {
   }
 
   private follow({ step, value }: StateRepair, raw: Uint8Array): 'done' | 'refused' | 'later' {
-    const { member, apply, snapshots, captures } = this.parts;
+    const { member, apply, snapshots, captures, verdicts } = this.parts;
     if (step <= repairSteps.reach) apply.stopAt((this.index = step === repairSteps.hold ? apply.begun : value));
     if (apply.paused || apply.seal !== undefined || apply.begun > this.index) return 'refused';
     if (apply.applied < this.index) return 'later';
@@ -71,7 +75,8 @@ export class RepairTarget<M> {
       if (!this.decoder.write(raw)) return 'refused';
     }
     if (step !== repairSteps.replace) return 'done';
-    if (!isSource) {
+    const takesState = !isSource && member.options.stateMachine.durable === undefined;
+    if (takesState) {
       if (snapshots.doing !== 'nothing') return 'later';
       if (!this.decoder.finish() || this.decoder.state === undefined) return 'refused';
       this.sink?.finish();
@@ -81,6 +86,7 @@ export class RepairTarget<M> {
     }
     // The source's state is the right one from now on.
     if (member.patches !== undefined) member.patches.failure = undefined;
+    verdicts.imposed(this.source, takesState);
     member.observer?.upgraded();
     apply.stopAt(Number.POSITIVE_INFINITY);
     return 'done';

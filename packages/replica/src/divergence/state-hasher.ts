@@ -65,33 +65,35 @@ export class StateHasher<M> {
     if (apply.applied < job.index) return;
     if (isBlank(member)) return this.end(job, undefined);
     const startMs = member.now();
-    let hash: number | undefined;
+    let hash: number | 'none' | undefined;
     this.isDisabled = !member.machine.contain('stateHash', () => (hash = this.slice(job, startMs)));
     const spentMs = member.now() - startMs;
     job.costMs += spentMs;
     job.longestMs = Math.max(job.longestMs, spentMs);
     if (hash === undefined) return member.schedule();
     this.checkBlocking(job);
-    this.end(job, hash);
+    this.end(job, hash === 'none' ? undefined : hash);
   }
 
-  private slice(job: Job, startMs: number): number | undefined {
+  private slice(job: Job, startMs: number): number | 'none' | undefined {
     const { member } = this.parts;
     const { limits } = member.options;
     job.step ??= this.open(job);
+    if (job.step === undefined) return 'none';
     let hash = job.step();
     for (let i = 1; hash === undefined && i < maxSteps && member.now() < startMs + limits.sliceMs; i++) hash = job.step();
     if (hash === undefined || (Number.isSafeInteger(hash) && hash >= 0)) return hash;
     throw new TypeError('it must return a non-negative safe integer');
   }
 
-  private open(job: Job): () => number | undefined {
+  private open(job: Job): Job['step'] {
     const { member, apply } = this.parts;
     const { stateMachine } = member.options;
     job.version = member.versionInForce;
     job.frozen = applicationOf(stateMachine)?.patches.hash();
     if (job.frozen !== undefined) apply.stopAt(Number.POSITIVE_INFINITY);
-    return job.frozen?.step ?? stateMachine.stateHashInSteps?.() ?? (() => stateMachine.stateHash?.() ?? Number.NaN);
+    if (stateMachine.stateHashInSteps === undefined) return () => stateMachine.stateHash?.() ?? Number.NaN;
+    return job.frozen?.step ?? stateMachine.stateHashInSteps();
   }
 
   private checkBlocking({ longestMs }: Job): void {
@@ -110,7 +112,7 @@ export class StateHasher<M> {
     const { member } = this.parts;
     this.cancel();
     let pauseMs = pauseFactor * (Math.min(job.costMs, 2 * this.lastCostMs + maxRiseMs) + overheadMs);
-    if (hash !== undefined) this.lastCostMs = job.costMs;
+    if (job.costMs > 0) this.lastCostMs = job.costMs;
     if (member.share !== undefined && !job.isUrgent) {
       pauseMs += Math.max(0, (spentUntilMs.get(member.share.pool) ?? 0) - member.now());
       spentUntilMs.set(member.share.pool, member.now() + pauseMs);

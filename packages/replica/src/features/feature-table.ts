@@ -68,6 +68,8 @@ const table = {
   stateRepairs: { bit: 13, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
   // Until every member has this, a late command of a client's session runs.
   fillers: { bit: 16 },
+  // The journal's record of the state's hash and verdict. It is local, but an earlier release cannot open it.
+  checkedStates: { bit: 18 },
   fragments: { bit: fragmentsBit as number },
 } as const;
 

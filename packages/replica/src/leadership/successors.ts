@@ -96,6 +96,8 @@ export class Successors<M> {
     const name = memberName(roster.config, id);
     if (member.failedMembers.has(id))
       return { code: 'E_NOT_CAUGHT_UP', text: `${name} could not apply a patch. See its log, or choose another voter.` };
+    if (member.standing.wrong.includes(id))
+      return { code: 'E_NOT_CAUGHT_UP', text: `the state of ${name} is wrong. See its log, or choose another voter.` };
     if (poll.hasSlowDisk(id))
       return {
         code: 'E_NOT_CAUGHT_UP',

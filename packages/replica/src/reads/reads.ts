@@ -137,8 +137,8 @@ export class Reads<M> {
 
   query(query: Query, level: ReadLevel): void {
     const { member } = this;
-    const notRunning = member.notRunning();
-    if (notRunning !== undefined) return this.fail(query, notRunning);
+    const problem = member.notRunning() ?? this.stateProblem(level);
+    if (problem !== undefined) return this.fail(query, problem);
     member.counters.reads += 1;
     member.meter.calls += 1;
     const after = query.after ?? 0;
@@ -275,7 +275,7 @@ export class Reads<M> {
   private run(query: PendingRead, method: ReadReport['method']): void {
     const { member } = this;
     const request = query.request as Uint8Array;
-    const problem = member.stateProblem();
+    const problem = this.stateProblem(method);
     if (problem !== undefined) return this.fail(query, problem);
     this.served[method] = (this.served[method] ?? 0) + 1;
     try {
@@ -287,6 +287,12 @@ export class Reads<M> {
     if (result instanceof ConsensusError) this.fail(query, result);
     else if ('length' in result) member.deliver(query.receiver, query.token, undefined, result);
     else this.answerStreamed({ ...query, request }, result);
+  }
+
+  /** The operator needs local reads of a wrong state to choose one. A state that has taken half of a patch is of no use even for that. */
+  private stateProblem(how: ReadLevel | ReadReport['method']): ConsensusError | undefined {
+    const { member } = this;
+    return how === 'local' && member.patches?.failure === undefined ? undefined : member.stateProblem();
   }
 
   private answerStreamed(query: Query, answer: GuardedAnswer): void {

@@ -88,6 +88,9 @@ export class SnapshotServe<M> {
       stream.isOver = stream.next >= total || chunk.length === 0;
       this.proceed(link);
     };
+    // The state may have been wrong long before that was noticed. Without a better one, the peer must catch up to take part in a repair.
+    const { problem, healthy } = member.standing;
+    if (member.patches?.failure !== undefined || (problem !== undefined && healthy.length > 0)) return this.deny(link, stream);
     const peer = this.links.peerOf(link);
     if (snapshots.checkpoints !== undefined && peer !== undefined && isCheckpointId(request.id, member.options.self)) {
       // Exports are read after a turn has flushed its links, so the next turn sends the chunk.
@@ -98,8 +101,7 @@ export class SnapshotServe<M> {
       return;
     }
     const meta = snapshots.known.get(request.id);
-    // The state may have been wrong long before a patch showed that.
-    if (meta === undefined || member.patches?.failure !== undefined) {
+    if (meta === undefined) {
       this.deny(link, stream);
       return;
     }

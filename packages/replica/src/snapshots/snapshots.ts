@@ -161,7 +161,7 @@ export class Snapshots<M> {
   isDue(): boolean {
     const { member, apply } = this;
     const entries = apply.applied - this.lastIndex;
-    if (this.restoring !== undefined || this.marks.length > 0 || apply.midCommand || member.patches?.failure !== undefined)
+    if (this.restoring !== undefined || this.marks.length > 0 || apply.midCommand || member.wrongState !== undefined)
       return false;
     if (member.state !== 'running') return this.isFinal && this.calls.isDue;
     const earlyAtMs = this.guard.earlySnapshotAtMs(entries > 0);

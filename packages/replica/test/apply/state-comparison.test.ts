@@ -40,12 +40,15 @@ describe.each(kinds)('over %s', (_name, kind) => {
       expect(node.replica.status().differing).toEqual([2]);
       expect(errorsOf(node)).toEqual([
         expect.stringMatching(/^E_STATE_MACHINE: the state of n2 differs from that of the majority \(after command 15\)\./u),
+        ...(node === cluster.node(2) ? [expect.stringContaining('serves only local reads')] : []),
       ]);
     }
     // The restarted member applies the log again, from the beginning.
     cluster.restart(2);
+    cluster.world.until(() => cluster.node(2).replica.status().links.length === 2, 'its links');
     write(5);
     cluster.world.until(() => cluster.nodes.every(({ replica }) => replica.status().differing.length === 0), 'equal states');
+    expect(cluster.node(2).replica.status().stateProblem).toBeUndefined();
   });
 
   test('of two that differ, both are named', () => {
@@ -53,7 +56,8 @@ describe.each(kinds)('over %s', (_name, kind) => {
     cluster.node(1).machine.values.set('flipped', 'bit');
     write(4);
     cluster.world.until(() => cluster.nodes.every(({ replica }) => replica.status().differing.length === 2), 'the difference');
-    expect(errorsOf(cluster.node(2))).toEqual([expect.stringMatching(/: n[12], n[12] have different states /u)]);
+    expect(errorsOf(cluster.node(2))[0]).toMatch(/: n[12], n[12] have different states /u);
+    for (const { replica } of cluster.nodes) expect(replica.status().stateProblem).toContain('no quorum agrees');
   });
 
   test('no hashes are requested by default, and enabling comparison needs stateHash', () => {

@@ -30,6 +30,7 @@ class Scenario {
     const member = {
       now: () => this.nowMs,
       post: (task: () => void) => task(),
+      standing: {},
       roster: { config: { learners: [] } },
       options: { transport: {}, stateMachine: {}, storage: { snapshots: files }, host, limits, snapshotCount: 10 },
     } as unknown as Member<object>;

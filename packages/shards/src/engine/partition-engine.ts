@@ -67,7 +67,7 @@ export class PartitionEngine implements DurableState {
     const blocks = [...leadingBlocks(state)];
     const { size, exportBytes } = records;
     const sizes = { records: size, bytes: state.bytes, keyBytes: state.keyBytes, exportBytes };
-    const value = encodeStoredHead({ prefix, ...sizes, version, head, blocks });
+    const value = encodeStoredHead({ prefix, ...sizes, version, head, blocks, sum: state.sum });
     machine.readAhead.trim();
     records.flush(
       (batch) => {
@@ -144,6 +144,7 @@ export class PartitionEngine implements DurableState {
       restoreBlocks(stored.blocks, state);
       [records.size, records.exportBytes] = [stored.records, stored.exportBytes];
       [state.bytes, state.keyBytes] = [stored.bytes, stored.keyBytes];
+      [state.sum.value, state.sum.end] = [stored.sum.value, stored.sum.end];
     }
     [this.records, this.storedPrefix] = [records, stored?.prefix];
     [this.machine.state, this.machine.activeVersion] = [state, stored?.version ?? 1];

@@ -1,4 +1,5 @@
 import { ByteReader, ByteWriter } from '../format/byte-streams.ts';
+import type { RecordSum } from '../partition/record-sum.ts';
 
 /** What a checkpoint of a partition stores besides its records. */
 export interface StoredHead {
@@ -14,6 +15,8 @@ export interface StoredHead {
   readonly head: Uint8Array;
   /** The blocks that precede the records in a snapshot. */
   readonly blocks: readonly Uint8Array[];
+  /** It comes last, where earlier releases ignore it. A head of theirs has the sum of no records. */
+  readonly sum: Pick<RecordSum, 'value' | 'end'>;
 }
 
 const format = 1;
@@ -28,9 +31,14 @@ export function encodeStoredHead({
   version,
   head,
   blocks,
+  sum,
 }: StoredHead): Uint8Array {
   out.number(format).key(prefix).number(records).number(bytes).number(keyBytes).number(exportBytes).number(version).bytes(head);
-  return out.list(blocks, (_, block) => out.bytes(block)).finish();
+  out.list(blocks, (_, block) => out.bytes(block));
+  return out
+    .number(sum.value >>> 0)
+    .key(sum.end)
+    .finish();
 }
 
 /** Returns undefined if a newer release has written it. */
@@ -39,5 +47,6 @@ export function decodeStoredHead(value: Uint8Array): StoredHead | undefined {
   const block = (): Uint8Array => from.bytes() as Uint8Array;
   if (from.number() !== format) return undefined;
   const sizes = { prefix: from.key(), records: from.number(), bytes: from.number(), keyBytes: from.number() };
-  return { ...sizes, exportBytes: from.number(), version: from.number(), head: block(), blocks: from.list(block) };
+  const rest = { exportBytes: from.number(), version: from.number(), head: block(), blocks: from.list(block) };
+  return { ...sizes, ...rest, sum: from.isAtEnd ? { value: 0, end: '' } : { value: from.number() | 0, end: from.key() } };
 }

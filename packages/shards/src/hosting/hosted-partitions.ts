@@ -33,7 +33,7 @@ export interface HostedPartition {
 /** The load of partitions is compared once in so many election timeouts. */
 const loadPeriod = 5;
 
-/** The partitions that have a running replica on this node. */
+/** The partitions that have a running replica on this node, unless its state is wrong. */
 export class HostedPartitions {
   /** By replica, because a node has two of one group while a failed one, which runs again, is being replaced. */
   readonly running: Map<HostedReplica, HostedPartition> = new Map();
@@ -90,6 +90,10 @@ export class HostedPartitions {
   }
 
   private onReplica(hosted: HostedReplica, event: string): void {
+    // The work beside a state machine reads its records directly, so it ends while they are known to be wrong.
+    if (hosted.stateProblem() !== undefined) return this.remove(hosted);
+    const isBack = event === 'standing' && hosted.state === 'running' && !this.running.has(hosted);
+    if (isBack) return this.onReplica(hosted, 'started');
     if (event === 'started' && hosted.machine instanceof PartitionMachine && !this.isStopped) this.add(hosted, hosted.machine);
     const partition = this.running.get(hosted);
     if (partition === undefined) return;

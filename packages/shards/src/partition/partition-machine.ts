@@ -29,6 +29,7 @@ const none: readonly Key[] = [];
 export class PartitionMachine implements StateMachine {
   readonly name: string;
   readonly version: number;
+  readonly compareStates: boolean = true;
   state: PartitionState = new PartitionState();
   /** The version of the record function that all replicas support. */
   activeVersion = 1;
@@ -105,6 +106,12 @@ export class PartitionMachine implements StateMachine {
     let hash = 0;
     for (let chunk = reader.next(65_536); chunk !== undefined; chunk = reader.next(65_536)) hash = crc32(chunk, hash);
     return hash;
+  }
+
+  /** The writes of a prepared transaction count once it commits. */
+  stateHashInSteps(): (() => number) | undefined {
+    const { sum, records, lastVersion } = this.state;
+    return sum.complete(records) ? () => (sum.value ^ lastVersion) >>> 0 : undefined;
   }
 
   protected replaceState(state: PartitionState): void {

@@ -6,6 +6,7 @@ import type { Blocked, Obstacle } from '../format/replies.ts';
 import { covers, endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import { recordOverheadBytes } from '../limits.ts';
+import { RecordSum } from './record-sum.ts';
 import { scan } from './records.ts';
 import type { Records } from './records.ts';
 import { Reservations } from './reservations.ts';
@@ -63,6 +64,7 @@ export class PartitionState {
   /** The part of `bytes` that is keys, which are on the heap. */
   keyBytes = 0;
   readonly records: Records;
+  readonly sum: RecordSum = new RecordSum();
   readonly transactions: Map<string, HeldTransaction> = new Map();
   /** Derived from the prepared transactions. The value is true if the transaction changes the record. */
   readonly locks: SortedMap<boolean> = sortedMap();
@@ -142,6 +144,7 @@ export class PartitionState {
     invariant(record.version <= this.lastVersion, 'the next version must be above that of every record');
     this.discard(key, old);
     this.bytes += sizeOf(key, record.bytes);
+    this.sum.add(key, record);
     if (this.records.set(key, record)) this.keyBytes += key.length;
   }
 
@@ -193,6 +196,7 @@ export class PartitionState {
   private discard(key: Key, record: StoredRecord | undefined): void {
     if (record === undefined) return;
     this.bytes -= sizeOf(key, record.bytes);
+    this.sum.remove(key, record);
     if (this.discardListeners.size > 0) for (const listener of this.discardListeners) listener(key, record);
   }
 }

@@ -54,6 +54,8 @@ export function recordingMachine(machine: StateMachine, watch: MachineRecorder):
       return machine.snapshot(version);
     },
     usesTime: machine.usesTime,
+    ...(machine.compareStates === true && { compareStates: true }),
+    ...(machine.stateHashInSteps && { stateHashInSteps: machine.stateHashInSteps.bind(machine) }),
     ...(machine.snapshotBytes && { snapshotBytes: machine.snapshotBytes.bind(machine) }),
     restore: (version) => {
       const sink = machine.restore(version);
@@ -76,8 +78,6 @@ function mutationHooks(machine: StateMachine): object {
     [applicationKey]: application,
     memoryUse: machine.memoryUse?.bind(machine),
     grows: machine.grows?.bind(machine),
-    compareStates: machine.compareStates,
-    stateHashInSteps: machine.stateHashInSteps?.bind(machine),
   };
 }
 

@@ -9,7 +9,7 @@ function batches(cluster: VirtualMembers): number[] {
 }
 
 describe.each(protocols)('the commit index under %s', (_, protocol) => {
-  test('costs a busy member no write, and an idle member one', () =>
+  test('costs a busy member no write, and an idle member one besides that of its last hash', () =>
     withMembers(protocol, async (cluster) => {
       const { leader } = await cluster.found();
       await cluster.pass(2000);
@@ -18,7 +18,7 @@ describe.each(protocols)('the commit index under %s', (_, protocol) => {
       expect(batches(cluster)).toEqual(before.map((count) => count + 20));
       // After 10 s the leader records the time.
       await cluster.pass(9000);
-      expect(batches(cluster)).toEqual(before.map((count) => count + 21));
+      expect(batches(cluster)).toEqual(before.map((count) => count + 22));
     }));
 
   test('is stored at once after a membership change', () =>

@@ -1,4 +1,5 @@
 import type { Epoch, Index } from '@quorate/interface';
+import { coreHardState } from '@quorate/replica/internal';
 
 /** A ballot: a round and the member that owns it. */
 export type Ballot = Epoch;
@@ -17,8 +18,9 @@ export function textOf({ round, owner }: Ballot): string {
  * Decodes the promised ballot from a hard state, independently of the core's decoder. The layout is version (u8), round (u64),
  * owner (u64), little-endian.
  */
-export function readPromise(hardState: Uint8Array | undefined): Ballot | undefined {
-  if (hardState === undefined) return undefined;
+export function readPromise(stored: Uint8Array | undefined): Ballot | undefined {
+  const hardState = stored && coreHardState(stored);
+  if (hardState === undefined || hardState.length === 0) return undefined;
   const view = new DataView(hardState.buffer, hardState.byteOffset, hardState.byteLength);
   const read = (offset: number): number => view.getUint32(offset, true) + view.getUint32(offset + 4, true) * 0x1_0000_0000;
   return { round: read(1), owner: read(9) };

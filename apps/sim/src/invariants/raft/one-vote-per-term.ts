@@ -1,4 +1,5 @@
 import type { JournalBatch, MemberId } from '@quorate/interface';
+import { coreHardState } from '@quorate/replica/internal';
 import type { Ledger, Observer } from '@quorate/simulator';
 
 interface Vote {
@@ -28,8 +29,10 @@ export function oneVotePerTerm(ledger: Ledger): Observer {
     },
     durable(member) {
       const waiting = pending.get(member.id);
-      // Compare hard states, not batches: the replica may copy a batch to add its own metadata.
-      if (waiting === undefined || member.pending.some(({ batch }) => batch.hardState === waiting.write.hardState)) return;
+      if (waiting === undefined) return;
+      // Compare the core's bytes, not batches: the replica may copy a batch to add its own records.
+      const written = waiting.write.hardState?.join();
+      if (member.pending.some(({ batch }) => batch.hardState && coreHardState(batch.hardState).join() === written)) return;
       votes.set(member.id, waiting.vote);
     },
     recovered(member) {

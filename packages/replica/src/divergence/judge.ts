@@ -1,0 +1,33 @@
+import type { MemberId } from '@quorate/interface';
+import { majority } from '@quorate/interface/internal';
+
+/** The hashes of the members' states at one point of the log. A member that has not answered has none. */
+export interface Hashes {
+  readonly hashes: ReadonlyMap<MemberId, number>;
+  /** The members that know without a comparison that their state is wrong. Their agreement proves nothing. */
+  readonly discredited: readonly MemberId[];
+}
+
+/** A member that is in neither list keeps the verdict that it had. */
+export interface Judgement {
+  /** The hash on which a quorum agrees, if there is one. */
+  readonly agreed?: number;
+  readonly right: readonly MemberId[];
+  readonly wrong: readonly MemberId[];
+}
+
+/** Decides whose state is wrong. Only hashes that differ count: a voter without a hash may yet agree with anybody. */
+export function judge({ hashes, discredited }: Hashes, voters: readonly MemberId[], members: readonly MemberId[]): Judgement {
+  const quorum = majority(voters.length);
+  const holders = (hash: number | undefined): MemberId[] => voters.filter((id) => hashes.get(id) === hash);
+  const agreed = [...hashes.values()].find((hash) => holders(hash).filter((id) => !discredited.includes(id)).length >= quorum);
+  if (agreed !== undefined) {
+    const right = members.filter((id) => hashes.get(id) === agreed);
+    return { agreed, right, wrong: members.filter((id) => !right.includes(id) && (hashes.has(id) || discredited.includes(id))) };
+  }
+  const most = Math.max(0, ...[...hashes.values()].map((hash) => holders(hash).length));
+  if (most + holders(undefined).length < quorum) return { right: [], wrong: members };
+  // A member that joins or catches up has no stored hash, and repeats the mistake of those that have noticed it.
+  const refuted = new Set(discredited.flatMap((id) => hashes.get(id) ?? []));
+  return { right: [], wrong: members.filter((id) => discredited.includes(id) || refuted.has(hashes.get(id) ?? -1)) };
+}
