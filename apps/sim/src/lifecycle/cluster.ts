@@ -209,7 +209,8 @@ export class Cluster {
     const who = event.group === undefined ? machine.name : `${machine.name} ${event.group}`;
     if (event.type === 'log') scene.trace(who, event.level, event.text);
     if (event.type === 'log' && event.level !== 'info') machine.said.push(event.text);
-    if (event.type === 'log' && event.text.includes('the states differ')) scene.violate('equal-states', `${who}: ${event.text}`);
+    if (event.type === 'log' && /the states differ|serves only local reads/u.test(event.text))
+      scene.violate('equal-states', `${who}: ${event.text}`);
     if (event.type === 'log' && event.text.includes('replica has failed')) {
       this.checkSurvival(machine, event.text);
       this.copies.replicaFailed(machine, event.text);

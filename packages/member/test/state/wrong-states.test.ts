@@ -165,6 +165,24 @@ test('a wrong state reaches no watcher, and clients go on at other members', asy
   expect(own.items).toEqual([6]);
 });
 
+test.each(['imposeState', 'agreement'])(
+  'subscribers hear of one gap when %s ends the verdict, and can read again',
+  async (end) => {
+    const cluster = await started();
+    const [c, heard] = [cluster.get('c'), []];
+    await damage(cluster, { c: 9 });
+    const readAgain = () => void c.read(({ total }) => heard.push(`read ${total}`));
+    c.subscribe((events) => heard.push(events.length), readAgain);
+    await cluster.execute('a', { add: 1 }, { add: 1 });
+    await cluster.advance(3000);
+    expect(heard).toEqual([]);
+    if (end === 'agreement') await damage(cluster, { c: 7 });
+    else await cluster.world.run(cluster.get('a').imposeState());
+    await cluster.advance(100);
+    expect(heard).toEqual(['read 7']);
+  },
+);
+
 test('a wrong member does not answer the repetition of a command from its own replies', async () => {
   const cluster = await started();
   cluster.liveStates.get('c')().total = 9;

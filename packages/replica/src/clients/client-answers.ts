@@ -1,5 +1,5 @@
 import { ConsensusError, consensusErrorCodes, encodeText, reportedMethods } from '@quorate/interface';
-import type { ClientResults, ClientResults, LinkId, ReadReport, Transport } from '@quorate/interface';
+import type { ClientResults, LinkId, ReadReport, Transport } from '@quorate/interface';
 import { causeLine } from '@quorate/interface/internal';
 import type { AnswerConsumer } from '../reads/reads.ts';
 import type { ReplySink } from '../commands/waiters.ts';

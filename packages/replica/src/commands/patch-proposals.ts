@@ -10,7 +10,7 @@ import type { PeerLinks } from '../peers/links.ts';
 import { tooLate } from '../intake/backlog.ts';
 import { type Call, CallOrder } from './call-order.ts';
 import { LongCalls, longCallText } from './long-calls.ts';
-import { prepareCommand, type PrepareParts } from './prepare-command.ts';
+import { prepareCommand, wrongLeader, type PrepareParts } from './prepare-command.ts';
 
 export type PatchParts<M> = PrepareParts<M> & {
   readonly member: Member<M>;
@@ -99,8 +99,7 @@ export class PatchProposals<M> {
   ): Uint8Array | ConsensusError {
     const { member, apply } = this.parts;
     const { reader, patches } = this;
-    if (member.wrongState !== undefined)
-      return member.error('E_STATE_MACHINE', `The leader reports: ${member.wrongState}`, 'not-applied');
+    if (member.wrongState !== undefined) return wrongLeader(member);
     const obstacle = patches.isOpen ? this.shapeObstacle() : this.obstacle();
     if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
     invariant(patches.isOpen && reader.read(envelope) === 'ok', 'only a valid command joins a chain that has begun');

@@ -21,6 +21,8 @@ export function prepareCommand<M>(
   const prepares = member.options.stateMachine.prepare !== undefined;
   const prepared = prepares ? member.machine.prepare(command, { version, ...stamp }) : command;
   if (prepared instanceof ConsensusError) return prepared;
+  // What `prepare` has changed may come from the state, and would be applied by all members.
+  if (prepared !== command && member.wrongState !== undefined) return wrongLeader(member);
   if (isLimited) {
     const next = { version, ordinal: apply.ordinal + 1, index: apply.applied + 1, ...stamp };
     const refusal =
@@ -28,6 +30,11 @@ export function prepareCommand<M>(
     if (refusal !== undefined) return refusal;
   }
   return prepared;
+}
+
+/** Refuses a command that the leader would have to prepare on a wrong state. */
+export function wrongLeader<M>(member: Member<M>): ConsensusError {
+  return member.error('E_STATE_MACHINE', `The leader reports: ${member.wrongState}`, 'not-applied');
 }
 
 /** The leader's refusals of single commands travel as texts. These keep their code, and all others are failures of `prepare`. */

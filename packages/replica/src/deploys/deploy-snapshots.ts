@@ -82,9 +82,7 @@ export class DeploySnapshots<M> {
     const { apply, snapshots } = this.parts;
     const { application } = this;
     const hasRunCode = application === undefined || application.patches.hasRunCommands || application.shape.needsSnapshot;
-    return (
-      (hasRunCode ? apply.changedAt : this.activatedAt) > (snapshots.current?.index ?? 0)
-    );
+    return (hasRunCode ? apply.changedAt : this.activatedAt) > (snapshots.current?.index ?? 0);
   }
 
   /** An engine takes its own checkpoint when it closes. */

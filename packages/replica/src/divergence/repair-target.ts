@@ -75,18 +75,19 @@ export class RepairTarget<M> {
       if (!this.decoder.write(raw)) return 'refused';
     }
     if (step !== repairSteps.replace) return 'done';
-    const takesState = !isSource && member.options.stateMachine.durable === undefined;
-    if (takesState) {
+    if (isSource || member.options.stateMachine.durable !== undefined) verdicts.kept(this.source);
+    else {
       if (snapshots.doing !== 'nothing') return 'later';
       if (!this.decoder.finish() || this.decoder.state === undefined) return 'refused';
       this.sink?.finish();
+      // Subscribers are told of the gap next, and may read the state at once.
+      verdicts.taken();
       apply.restored(this.index, this.decoder.state);
       captures.restored();
       member.log('info', `this member has taken the state of ${member.roster.info(this.source)?.name} at entry ${this.index}`);
     }
     // The source's state is the right one from now on.
     if (member.patches !== undefined) member.patches.failure = undefined;
-    verdicts.imposed(this.source, takesState);
     member.observer?.upgraded();
     apply.stopAt(Number.POSITIVE_INFINITY);
     return 'done';

@@ -85,15 +85,21 @@ export class Verdicts<M> {
     if (this.verdict !== undefined) this.update({ verdict: 'differs' });
   }
 
-  /** Called when the state of `source` has become the right one. A member that has not taken it must have had the same. */
-  imposed(source: MemberId, isTaken: boolean): void {
+  /** Called when this member takes an imposed state. The stored verdict stays, because a restart replays the former state until a snapshot. */
+  taken(): void {
+    this.last = undefined;
+    // The replacement of the state reports the gap.
+    this.parts.apply.listeners.hasWithheld = false;
+    this.publish((this.checked = {}), [], []);
+  }
+
+  /** Called when the state of `source` is imposed, and this member keeps its own. */
+  kept(source: MemberId): void {
     const { self } = this.parts.member.options;
     const own = this.last?.hashes.get(self);
-    const isRight = isTaken || source === self || (own !== undefined && own === this.last?.hashes.get(source));
+    const isRight = source === self || (own !== undefined && own === this.last?.hashes.get(source));
     this.last = undefined;
-    // Until the snapshot of a state that was taken is stored, a restart replays the former state.
-    if (isTaken) this.publish((this.checked = {}), [], []);
-    else this.update({ verdict: isRight ? undefined : 'superseded' }, [], []);
+    this.update({ verdict: isRight ? undefined : 'superseded' }, [], []);
   }
 
   private update(next: CheckedState, wrong?: readonly MemberId[], healthy?: readonly MemberId[]): void {

@@ -23,7 +23,8 @@ describe.each(kinds)('over %s', (_name, kind) => {
     return {
       cluster,
       write: (count) => {
-        for (let i = 0; i < count; i++) cluster.wait(cluster.submit(cluster.elected(), `set k ${i}`));
+        cluster.elected();
+        for (let i = 0; i < count; i++) cluster.wait(cluster.submit(cluster.node(1), `set k ${i}`));
         cluster.level();
       },
     };
@@ -45,7 +46,6 @@ describe.each(kinds)('over %s', (_name, kind) => {
     }
     // The restarted member applies the log again, from the beginning.
     cluster.restart(2);
-    cluster.world.until(() => cluster.node(2).replica.status().links.length === 2, 'its links');
     write(5);
     cluster.world.until(() => cluster.nodes.every(({ replica }) => replica.status().differing.length === 0), 'equal states');
     expect(cluster.node(2).replica.status().stateProblem).toBeUndefined();

@@ -128,6 +128,8 @@ export class SimGroup {
     const text = event.type === 'fatal' ? event.failure.code : event.type === 'log' ? event.text : '';
     const isBroken = text.startsWith('E_STATE_MACHINE') && this.setup.isBroken(record.id);
     const isOutdated = text.startsWith('E_VERSION') && this.setup.isOutdated?.(record.id) === true;
+    // A node replaces such a replica, which would hide the difference from the other checks.
+    if (!isBroken && text.includes('serves only local reads')) ledger.violate('equal-states', `member ${record.id}: ${text}`);
     if (!isBroken && !isOutdated) ledger.event(record, event);
     if (record.alive && (event.type === 'fatal' || event.type === 'stopped')) ledger.ended(record, { how: 'stopped' });
   }
