@@ -950,9 +950,6 @@ importers:
 
   packages/member:
     dependencies:
-      '@noble/hashes':
-        specifier: 'catalog:'
-        version: 2.5.1
       '@quorate/client':
         specifier: workspace:^
         version: link:../client
@@ -1068,6 +1065,9 @@ importers:
 
   packages/replica:
     dependencies:
+      '@noble/hashes':
+        specifier: 'catalog:'
+        version: 2.5.1
       '@quorate/interface':
         specifier: workspace:*
         version: link:../interface

@@ -46,6 +46,7 @@ export const consensusErrorCodes = [
   'E_REFUSED',
   'E_CONFLICT',
   'E_QUOTA',
+  'E_ID_USED',
 ] as const;
 
 /** One of {@link consensusErrorCodes}. */

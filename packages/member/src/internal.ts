@@ -24,7 +24,7 @@ export { engineSamples } from './engine/engine-samples.ts';
 export { warnOfHang } from './engine/warn-of-hang.ts';
 export { readingContext } from './engine/reading-context.ts';
 export type { OpenedEngine } from './engine/reading-context.ts';
-export { sha256 } from '@noble/hashes/sha2.js';
+export { sha256 } from '@quorate/replica/internal';
 export { findDamage } from './repair/find-damage.ts';
 export { ClientChanges } from './changes/client-changes.ts';
 export { observeReplica } from './changes/observe-replica.ts';

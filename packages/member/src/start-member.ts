@@ -133,6 +133,7 @@ function replicaSettingsOf<M>(
     advertiseClientUrl,
     snapshotCount,
     scrubIntervalMs,
+    idRetentionMs: options.idRetentionMs,
     compareStatesEvery,
     readFrom,
     // A short election timeout does not make a peer redial sooner.

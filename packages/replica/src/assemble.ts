@@ -74,6 +74,7 @@ export interface MemberParts<M> extends Deploys<M> {
   readonly campaign: FirstCampaign<M>;
   readonly features: Features<M>;
   readonly versions: VersionNegotiator<M>;
+  readonly time: TimeRecorder<M>;
   readonly comparison: StateComparison<M>;
   readonly divergence: Divergence<M> | undefined;
   readonly eras: Eras<M> | undefined;
@@ -197,7 +198,8 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   const forwarding = new Forwarding(member, links);
   const clock = new ClusterClock(apply);
   const [disk, engineWatch] = [snapshots.guard, snapshots.checkpoints?.watch];
-  const writing = { member, features, apply, links, writer, waiters, clock, forwarding, disk, engineWatch };
+  const onNewId = (): void => later().time.expectIds();
+  const writing = { member, features, apply, links, writer, waiters, clock, forwarding, disk, engineWatch, onNewId };
   const made = applicationOf(options.stateMachine)?.patches;
   const patches = made?.areMade === true ? new PatchProposals<M>(writing, made) : undefined;
   const staging = new Staging<M>({ patches, ...writing });

@@ -58,3 +58,7 @@ export { TimeBudget } from './user-code/time-budget.ts';
 export type { Claim } from './user-code/time-budget.ts';
 export { sharedUserTime, userTimeOf } from './user-code/user-time-of.ts';
 export { addSubscriber } from './apply/listeners.ts';
+export { takeChunk } from './snapshots/snapshot-slices.ts';
+export { sha256 } from '@noble/hashes/sha2.js';
+export { bytesToHex } from '@noble/hashes/utils.js';
+export { hasRetention } from './apply/command-id-table.ts';

@@ -150,6 +150,11 @@ export interface ReplicaOptions<M> {
    * off. Default: 3 600 000 ms.
    */
   readonly scrubIntervalMs?: number | undefined;
+  /**
+   * How long the id of a command is kept at least, in milliseconds of cluster time. The setting is replicated: a leader that has it writes it
+   * into the log with the next id, and it then holds for all ids. Default: the replicated value, which is 600 000 at first.
+   */
+  readonly idRetentionMs?: number | undefined;
   /** Overrides of the resource limits. Default: {@link defaultReplicaLimits}. */
   readonly limits?: Partial<ReplicaLimits>;
   /**
@@ -294,6 +299,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     versionLimit: undefined,
     commandIdObstacle: undefined,
     featureObstacle: undefined,
+    idRetentionMs: undefined,
     peerUrls: undefined,
     addresses: undefined,
     healing: undefined,
@@ -353,6 +359,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     featureObstacle: { type: 'function' },
     graceMs: { from: 0, upTo: 3_600_000 },
     snapshotCount: count,
+    idRetentionMs: count,
     scrubIntervalMs: countOrNone,
     compareStatesEvery: countOrNone,
     limits: { options: limitRules(defaultReplicaLimits) },

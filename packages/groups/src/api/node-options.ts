@@ -33,6 +33,7 @@ const sharedWithMembers = [
   'forceNewCluster',
   'snapshotCount',
   'scrubIntervalMs',
+  'idRetentionMs',
   'keepSlowLeader',
   'insecure',
   'onFailure',

@@ -104,7 +104,7 @@ export async function openGroupBackup(
 export interface GroupRestore {
   /** A new state machine of the group's kind. Load the backup into it first, to prove that the group will start. */
   readonly machine: StateMachine;
-  run(backup: { readonly info: GroupBackupInfo; readonly state: Iterable<Uint8Array> }): Promise<void>;
+  run(backup: Parameters<NodeContext['recovery']['restore']>[1]): Promise<void>;
 }
 
 /** Checks the arguments of a restore. Throws `E_USAGE` if they are invalid. */

@@ -20,7 +20,7 @@ interface Context {
   readonly directory: DirectoryMachine;
 }
 
-type Report = Pick<MemoryLevel, 'use' | 'limit'> & { readonly reserved: MemoryUse; readonly isOnDisk?: true };
+type Report = Pick<MemoryLevel, 'use' | 'limit' | 'isFullOfIds'> & { readonly reserved: MemoryUse; readonly isOnDisk?: true };
 
 /** A node reports its use whenever that has crossed one of so many steps up to its limit. */
 const steps = 32;
@@ -97,7 +97,10 @@ export class NodeMemory {
   add(group: GroupId, replica: Replica): () => void {
     memoryGateOf(replica).limitBy(this.budget, () => this.levelsOf(group));
     this.replicas.set(group, replica);
-    return () => void (this.replicas.get(group) === replica && this.replicas.delete(group));
+    return () => {
+      this.budget.ids.users.delete(memoryGateOf(replica));
+      if (this.replicas.get(group) === replica) this.replicas.delete(group);
+    };
   }
 
   /** False if a node is known to be full with what it has reserved, or to have no room for a copy of this node's replica of `group`. */
@@ -187,20 +190,22 @@ export class NodeMemory {
     const { budget, reports, told } = this;
     for (const node of reports.keys()) if (!directory.nodes.has(node) && !network.isUp(node)) reports.delete(node);
     budget.lowestLimit = [...reports.values()].reduce((lowest, { limit }) => lowerUse(lowest, limit), budget.limit);
+    const isFullOfIds = budget.ids.isFull(budget.limit, host.monotonicMs());
     const report: Report = {
       use: budget.use(),
       limit: budget.limit,
       reserved: this.reservations.outstanding(),
       ...(this.useInMemory && { isOnDisk: true }),
+      ...(isFullOfIds && { isFullOfIds }),
     };
     const step = Math.floor(steps * usedShare(report.use, report.limit));
-    const news = `${step}/${Math.floor(steps * usedShare(addUse(report.use, report.reserved), report.limit))}`;
+    const news = `${step}/${Math.floor(steps * usedShare(addUse(report.use, report.reserved), report.limit))}/${isFullOfIds}`;
     if (step !== this.step) this.onStep();
     this.step = step;
     this.isAwake = false;
     if (budget.isStale) this.wake();
-    // A state that does not report its use is seen to shrink only after a later garbage collection.
-    else if (step >= steps) this.alarm.setIn(2 * electionTimeoutMs);
+    // A state that does not report its use is seen to shrink only after a later garbage collection. Ids expire without a command.
+    else if (step >= steps || isFullOfIds) this.alarm.setIn(2 * electionTimeoutMs);
     for (const node of directory.nodes.keys()) {
       if (node === self || told.get(node) === news || !network.isUp(node)) continue;
       told.set(node, news);
@@ -233,7 +238,12 @@ export class NodeMemory {
     const reported = network.isUp(node) ? report.use : noMemory;
     const common = this.commonUse(node, limit);
     const use = usedShare(common, limit) > usedShare(reported, limit) ? common : reported;
-    return { name: directory.nodes.get(node)?.name ?? '', use, limit };
+    return {
+      name: directory.nodes.get(node)?.name ?? '',
+      use,
+      limit,
+      isFullOfIds: network.isUp(node) && report.isFullOfIds === true,
+    };
   }
 
   private commonUse(node: NodeId, limit: MemoryUse): MemoryUse {

@@ -32,6 +32,8 @@ export interface NodeRuntimeOptions extends Protocol {
   readonly snapshotCount: number;
   /** The pause before each pass of the scrub of a group's engine. Default: an hour. */
   readonly scrubIntervalMs?: number | undefined;
+  /** How long the groups that this node leads keep the id of a command at least. Default: as long as each has kept them so far. */
+  readonly idRetentionMs?: number | undefined;
   readonly limits: NodeLimits;
   /** Default: the states have no memory limit. */
   readonly memory?: MemorySource | undefined;

@@ -2,6 +2,7 @@ import { ConsensusError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
 import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { CapturedState } from '@quorate/replica';
+import { takeChunk } from '@quorate/replica/internal';
 import { plainGroupNamed, refusal } from '../admin/lookups.ts';
 import { catchUp } from '../directory/propose.ts';
 import type { GroupRecord } from '../directory/records.ts';
@@ -18,12 +19,14 @@ export interface GroupBackupInfo extends Pick<CapturedState, 'version' | 'versio
   readonly wallMs: number;
   /** How far fencing tokens had jumped in earlier recoveries. Absent if they had not. */
   readonly tokenOffset?: number;
+  /** The size of the command ids, which precede the state machine's snapshot. Absent if no command had an id. */
+  readonly idBytes?: number;
 }
 
 /** A point-in-time view of a group's state, which some node retains until `close`. */
 export interface GroupBackup {
   readonly info: GroupBackupInfo;
-  /** Fetches the next chunk of the state machine's snapshot, or undefined at its end. Wait for it before the next call. */
+  /** Fetches the next chunk of the ids and the state machine's snapshot, or undefined at its end. Wait for it before the next call. */
   next(done: (error: ConsensusError | undefined, chunk: Uint8Array | undefined) => void): void;
   close(): void;
 }
@@ -38,9 +41,19 @@ export interface BackupRequest {
 
 type Opened = (error: ConsensusError | undefined, backup: GroupBackup | undefined) => void;
 
+interface CaptureRequest {
+  readonly group: GroupId;
+  readonly consistency: Consistency;
+  readonly timeoutMs: number;
+  /** Absent up to Preview 8, whose nodes would take the ids for the state. */
+  readonly takesIds?: true;
+}
+
 interface Session {
   readonly reader: NodeId;
   readonly state: CapturedState;
+  /** The command ids that have not been read yet. */
+  readonly ids: Uint8Array[];
   timer: { cancel(): void } | undefined;
 }
 
@@ -59,9 +72,7 @@ export class Backups {
   constructor(context: ControlContext) {
     const { requests, network } = context;
     this.context = context;
-    requests.serve<Parameters<Backups['capture']>[0], unknown>('backup-open', (body, reply, from) =>
-      this.capture(body, from, reply),
-    );
+    requests.serve<CaptureRequest, unknown>('backup-open', (body, reply, from) => this.capture(body, from, reply));
     // The reader names the incarnation, because ids begin anew after a restart.
     const own = ([incarnation, id]: readonly [number, number]): number => (incarnation === context.incarnation ? id : 0);
     requests.serve<[number, number], null>('backup-next', (key, reply) => {
@@ -119,7 +130,8 @@ export class Backups {
         return done(refusal('E_NOT_READY', "some of the group's replicas are starting or do not answer. Try again."), undefined);
       if (!isFound)
         return done(source ?? refusal('E_UNAVAILABLE', 'no replica of the group is running. Start one of its nodes.'), undefined);
-      const body = {
+      const body: CaptureRequest = {
+        takesIds: true,
         group: group.id,
         consistency,
         timeoutMs: Math.min(deadlineMs - host.monotonicMs(), Number.MAX_SAFE_INTEGER),
@@ -146,7 +158,7 @@ export class Backups {
   }
 
   private capture(
-    { group, consistency, timeoutMs }: { readonly group: GroupId; readonly consistency: Consistency; readonly timeoutMs: number },
+    { group, consistency, timeoutMs, takesIds }: CaptureRequest,
     reader: NodeId,
     reply: (result: unknown) => void,
   ): void {
@@ -163,7 +175,8 @@ export class Backups {
         return reply(this.isStopped ? stopped() : overloaded());
       }
       const id = ++this.lastId;
-      this.keep(id, { reader, state, timer: undefined });
+      const ids = [...((takesIds && state.commandIds) ?? [])];
+      this.keep(id, { reader, state, ids, timer: undefined });
       const { version, versionInForce, ordinal, clusterMs } = state;
       const { tokenOffset } = replica.status();
       const owner = { stateMachine: machine.name, clusterId: `${clusterId}/${group}`, wallMs: host.wallMs() };
@@ -176,6 +189,7 @@ export class Backups {
           ordinal,
           clusterMs,
           ...(tokenOffset !== undefined && { tokenOffset }),
+          ...(ids.length > 0 && { idBytes: ids.reduce((sum, { length }) => sum + length, 0) }),
         } satisfies GroupBackupInfo,
       });
     });
@@ -190,7 +204,7 @@ export class Backups {
     let filled = 0;
     try {
       while (filled < chunkBytes) {
-        const bytes = session.state.next(chunkBytes - filled);
+        const bytes = takeChunk(session.ids, chunkBytes - filled) ?? session.state.next(chunkBytes - filled);
         if (bytes === undefined) break;
         chunk.set(bytes, filled);
         filled += bytes.length;

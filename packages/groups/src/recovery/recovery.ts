@@ -1,4 +1,6 @@
 import type { ConsensusError } from '@quorate/interface';
+import type { InitialState } from '@quorate/replica';
+import { hasRetention } from '@quorate/replica/internal';
 import { refusal } from '../admin/lookups.ts';
 import type { Admin } from '../admin/admin.ts';
 import type { Until } from '../admin/waits.ts';
@@ -38,7 +40,7 @@ export class GroupRecovery {
    */
   restore(
     group: NewGroup,
-    backup: { readonly info: GroupBackupInfo; readonly state: Iterable<Uint8Array> },
+    backup: { readonly info: GroupBackupInfo } & Pick<InitialState, 'state' | 'commandIds'>,
     until: Until,
     done: Seeded,
   ): void {
@@ -48,13 +50,25 @@ export class GroupRecovery {
     const objection = (): ConsensusError | undefined => {
       if (until.isCanceled?.() === true) return refusal('E_ABORTED', 'the caller stopped waiting.');
       if (isPartitionName(group.name)) return refusal(partitionOnly.code, partitionOnly.text);
+      const obstacle = hasRetention(backup.commandIds ?? [])
+        ? directoryReplica.hooks?.featureObstacle?.('idRetention')
+        : undefined;
+      if (obstacle !== undefined) return refusal('E_VERSION', `the backup has command ids, but ${obstacle}`);
       if (directory.named(group.name) === undefined) return undefined;
       return refusal(
         'E_GROUP_EXISTS',
         `the group ${JSON.stringify(group.name)} exists, and a restore never overwrites data. Choose another name, or drop that group first.`,
       );
     };
-    const initial = { version, versionInForce, ordinal, clusterMs, tokenOffset, state: backup.state };
+    const initial = {
+      version,
+      versionInForce,
+      ordinal,
+      clusterMs,
+      tokenOffset,
+      state: backup.state,
+      commandIds: backup.commandIds,
+    };
     catchUp(directoryReplica, until.deadlineMs, (error) => {
       const problem = error ?? objection();
       if (problem !== undefined) return done(problem);

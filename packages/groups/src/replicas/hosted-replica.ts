@@ -188,6 +188,7 @@ export class HostedReplica {
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
       scrubIntervalMs: options.scrubIntervalMs,
+      idRetentionMs: options.idRetentionMs,
       limits: hostedReplicaLimits,
       shared: context.shared,
       onEvent: (event) => this.onEvent(event),

@@ -58,6 +58,7 @@ const payloads = [
   entry('idCommand', 'set deposed 2', { id: 'b', number: 1 }),
   entry('seal', 'without effect', { number: 1 }),
   entry('idCommand', 'set id 2', { id: 'b' }),
+  entry('keptIdCommand', 'set repeated 2', { id: 'b' }),
 ];
 for (const [i, bytes] of payloads.entries())
   if (bytes.length > 5) new EnvelopeStamper().stamp(bytes, 100 - (i % 3) * 5 + i, 1000 + i);

@@ -1,8 +1,6 @@
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeText } from '@quorate/interface';
 import type { Config, Host, MemberId, MemberInfo } from '@quorate/interface';
-import { commandIdDiskMark } from '@quorate/replica/internal';
+import { bytesToHex, commandIdDiskMark, sha256 } from '@quorate/replica/internal';
 
 /** One of the members with which a cluster starts. */
 export interface ClusterMember {

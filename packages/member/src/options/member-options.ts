@@ -128,6 +128,11 @@ export interface MemberOptions<M> {
    */
   readonly scrubIntervalMs?: number;
   /**
+   * How long the id of a command is kept at least, in milliseconds of cluster time. The setting is replicated: a leader that has it writes it
+   * into the log with the next id, and it then holds for all ids. Default: the replicated value, which is 600 000 at first.
+   */
+  readonly idRetentionMs?: number;
+  /**
    * Members compare hashes of their states (`stateMachine.stateHash`) after every this many commands. It must be the same on all
    * members. Default 0: never.
    */
@@ -206,6 +211,7 @@ const optional = {
   standbys: undefined,
   healAfterMs: undefined,
   scrubIntervalMs: undefined,
+  idRetentionMs: undefined,
   codec: undefined,
   protocols: undefined,
   clientTransport: undefined,
@@ -261,6 +267,7 @@ const rules = {
   healAfterMs: { wholeFrom: 1 },
   snapshotCount: { wholeFrom: 1 },
   scrubIntervalMs: { wholeFrom: 0 },
+  idRetentionMs: { wholeFrom: 1 },
   keepSlowLeader: { oneOf: [true, false] },
   compareStatesEvery: { wholeFrom: 0 },
   readFrom: { oneOf: ['leader', 'quorum'] },

@@ -80,15 +80,6 @@ test('a repeated command gets the first reply although prepare refuses it now, a
   await expect(executeAt(cluster, 'a', 'y')).rejects.toMatchObject({ outcome: 'not-applied' });
 });
 
-test('an id that is used for another command gives the first reply and a warning', async () => {
-  const lines = [];
-  const cluster = await new Cluster({ onEvent: ({ level, text }) => level === 'warn' && lines.push(text) }, ['a']).start();
-  expect([await executeAt(cluster, 'a', 'x'), await executeAt(cluster, 'a', 'x')]).toEqual([1, 1]);
-  expect(lines).toEqual([]);
-  expect(await executeAt(cluster, 'a', 'x', { add: 5 })).toBe(1);
-  expect(lines).toEqual([expect.stringContaining('a different one has used the id "x"')]);
-});
-
 test.each(['', 7, null, 'é'.repeat(65), '\uD800'])('the id %j is refused', async (id) => {
   const cluster = await new Cluster({}, ['a']).start();
   await expect(executeAt(cluster, 'a', id)).rejects.toMatchObject({ code: 'E_USAGE' });

@@ -96,4 +96,5 @@ const carriesCommand: ReadonlySet<number> = new Set([
   envelopeKinds.sessionCommand,
   envelopeKinds.tenureCommand,
   envelopeKinds.idCommand,
+  envelopeKinds.keptIdCommand,
 ]);

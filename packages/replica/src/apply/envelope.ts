@@ -1,5 +1,5 @@
 import { decodeText, encodeText } from '@quorate/interface';
-import { commandIdLimits } from './command-id-table.ts';
+import { maxIdBytes } from '@quorate/interface/internal';
 
 /**
  * The kinds of envelope. The replica wraps each command in an envelope, which the core treats as opaque bytes. Fields are
@@ -12,11 +12,14 @@ import { commandIdLimits } from './command-id-table.ts';
  * tenureCommand only:   40  tenure f64
  * useVersion only:      40  version to activate f64
  * idCommand only:       40  tenure f64, or 0 if it is no command of a leader task
+ * keptIdCommand only:   40  the same        48  fingerprint f64         56  retentionMs f64
  * seal only:            40  number of the next era f64
  * then the principal, then the command
  * ```
  *
- * The principal of an `idCommand` is the CRC-32 of the caller's command (u32) and the id in UTF-8. In all other kinds it is empty.
+ * The principal of a command with an id is the CRC-32 of the command (u32) and the id in UTF-8. In all other kinds it is empty. Such a
+ * command is a `keptIdCommand`, unless a member lacks the feature `idRetention`.
+ *
  * Only a leader creates a `beginTenure`, a `useVersion`, a `seal` or a command with a tenure, and they are never forwarded.
  *
  * The first 40 bytes have the same meaning in every version and kind: the principal fits into the entry, and incarnation, origin
@@ -32,6 +35,7 @@ export const envelopeKinds = {
   useVersion: 6,
   idCommand: 7,
   seal: 8,
+  keptIdCommand: 9,
 } as const;
 
 /** One of {@link envelopeKinds}. */
@@ -50,6 +54,7 @@ export const fillerEnvelopeVersion = 3;
 const plainBytes = 40;
 const sessionBytes = 64;
 const numberedBytes = 48;
+const keptIdBytes = 64;
 const checksumBytes = 4;
 
 /** The position of a command in its session. */
@@ -64,21 +69,29 @@ export interface SessionPosition {
  */
 export const timePosition: SessionPosition = { session: Number.MAX_SAFE_INTEGER, sequence: 1, lowestUnanswered: 1 };
 
-/** The id that a caller has given to a command, and the CRC-32 of that command. */
+/** The id that a caller has given to a command, and what tells that command from others. */
 export interface CommandId {
   readonly text: string;
+  /** The CRC-32 of the command's bytes. */
   readonly checksum: number;
+  /** The result of `fingerprintOf`, or 0 in an `idCommand`. */
+  readonly fingerprint: number;
 }
 
 /** Returns the size of the envelope that precedes a command of this kind, without the principal. */
 export function envelopeBytes(kind: EnvelopeKind): number {
   if (kind === envelopeKinds.sessionCommand) return sessionBytes;
+  if (kind === envelopeKinds.keptIdCommand) return keptIdBytes;
   return hasNumber(kind) ? numberedBytes : plainBytes;
 }
 
 /** True for the kinds that only a leader creates. They must never be forwarded. */
 export function isLeaderOnly(kind: number | undefined): boolean {
-  return kind !== undefined && kind >= envelopeKinds.beginTenure && kind !== envelopeKinds.idCommand;
+  return kind !== undefined && kind >= envelopeKinds.beginTenure && !hasId(kind);
+}
+
+export function hasId(kind: number): boolean {
+  return kind === envelopeKinds.idCommand || kind === envelopeKinds.keptIdCommand;
 }
 
 /** True if the command that begins at `start` must reach the log even if it is dropped, because its session cannot skip a number. */
@@ -101,6 +114,7 @@ export interface EnvelopeFields {
   /** The tenure of a leader task's command, or the version of a `useVersion`. Otherwise it is 0. */
   readonly number: number;
   readonly principal?: Uint8Array | undefined;
+  readonly fingerprint?: number | undefined;
 }
 
 /** Returns an entry of the replica itself, without its timestamps. */
@@ -112,11 +126,25 @@ export function ownEntry(fields: Omit<EnvelopeFields, 'position' | 'principal'>,
   return bytes;
 }
 
-/** Returns the principal of an `idCommand`. */
-export function principalOf({ text, checksum }: CommandId): Uint8Array {
+/** Returns the principal of a command with an id. */
+export function principalOf({ text, checksum }: Omit<CommandId, 'fingerprint'>): Uint8Array {
   const principal = encodeText(' '.repeat(checksumBytes) + text);
   new DataView(principal.buffer, principal.byteOffset).setUint32(0, checksum, true);
   return principal;
+}
+
+/** Writes the leader's retention into a `keptIdCommand`. */
+export function setRetention(entry: Uint8Array, retentionMs: number): void {
+  new DataView(entry.buffer, entry.byteOffset).setFloat64(56, retentionMs, true);
+}
+
+/** Returns a copy of a `keptIdCommand` as an `idCommand`. */
+export function withoutRetention(entry: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(entry.length - keptIdBytes + numberedBytes);
+  bytes.set(entry.subarray(0, numberedBytes));
+  bytes.set(entry.subarray(keptIdBytes), numberedBytes);
+  bytes[1] = envelopeKinds.idCommand;
+  return bytes;
 }
 
 /** Writes an envelope at `offset`. Its timestamps stay zero until the leader sets them. */
@@ -130,7 +158,10 @@ export function writeEnvelope(view: DataView, offset: number, fields: EnvelopeFi
   view.setFloat64(offset + 24, 0, true);
   view.setFloat64(offset + 32, 0, true);
   if (hasNumber(fields.kind)) view.setFloat64(offset + 40, fields.number, true);
-  if (fields.principal !== undefined) new Uint8Array(view.buffer, view.byteOffset).set(fields.principal, offset + numberedBytes);
+  if (fields.principal !== undefined) {
+    if (fields.kind === envelopeKinds.keptIdCommand) view.setFloat64(offset + 48, fields.fingerprint ?? 0, true);
+    new Uint8Array(view.buffer, view.byteOffset).set(fields.principal, offset + envelopeBytes(fields.kind));
+  }
   if (fields.position === undefined) return;
   view.setFloat64(offset + 40, fields.position.session, true);
   view.setFloat64(offset + 48, fields.position.sequence, true);
@@ -199,6 +230,8 @@ export class EnvelopeReader {
   lowestUnanswered = 0;
   /** The tenure of a leader task's command, or the version of a `useVersion`. Otherwise it is 0. */
   number = 0;
+  /** Valid only in a `keptIdCommand`. */
+  retentionMs = 0;
   /** Offset of the command in the payload. */
   commandAt = 0;
   private readonly chunk = new ChunkView();
@@ -226,7 +259,7 @@ export class EnvelopeReader {
     if (!isNumber(this.origin) || !isNumber(this.sequence) || !isTime(this.clusterMs) || !isTime(this.wallMs)) return 'malformed';
     // An unknown kind comes from a newer release, so it must stop the member just like an unknown version.
     this.isFiller = version === fillerEnvelopeVersion && kind === envelopeKinds.sessionCommand;
-    if ((version > patchEnvelopeVersion && !this.isFiller) || kind > envelopeKinds.seal) return 'version';
+    if ((version > patchEnvelopeVersion && !this.isFiller) || kind > envelopeKinds.keptIdCommand) return 'version';
     this.kind = kind as EnvelopeKind;
     this.isPatch = version === patchEnvelopeVersion;
     this.commandAt = envelopeBytes(this.kind) + principalBytes;
@@ -234,11 +267,11 @@ export class EnvelopeReader {
     this.session = 0;
     this.number = 0;
     if (kind === envelopeKinds.sessionCommand) return this.readSessionPosition(view, at);
-    if (
-      kind === envelopeKinds.idCommand &&
-      (principalBytes <= checksumBytes || principalBytes > checksumBytes + commandIdLimits.idBytes)
-    )
-      return 'malformed';
+    if (hasId(kind) && (principalBytes <= checksumBytes || principalBytes > checksumBytes + maxIdBytes)) return 'malformed';
+    if (kind === envelopeKinds.keptIdCommand) {
+      this.retentionMs = view.getFloat64(at + 56, true);
+      if (!isCount(view.getFloat64(at + 48, true)) || !isCount(this.retentionMs)) return 'malformed';
+    }
     if (hasNumber(kind)) this.number = view.getFloat64(at + 40, true);
     return isCount(this.number) ? 'ok' : 'malformed';
   }
@@ -248,11 +281,15 @@ export class EnvelopeReader {
     return this.chunk.part(this.start + this.commandAt, this.end);
   }
 
-  /** Returns the id of the `idCommand` that was read last. */
+  /** Returns the id of the command that was read last. */
   id(): CommandId {
     const { chunk, start } = this;
-    const text = decodeText(chunk.part(start + numberedBytes + checksumBytes, start + this.commandAt)) ?? '';
-    return { text, checksum: chunk.view.getUint32(chunk.offset + start + numberedBytes, true) };
+    const principalAt = start + envelopeBytes(this.kind);
+    return {
+      text: decodeText(chunk.part(principalAt + checksumBytes, start + this.commandAt)) ?? '',
+      checksum: chunk.view.getUint32(chunk.offset + principalAt, true),
+      fingerprint: this.kind === envelopeKinds.idCommand ? 0 : chunk.view.getFloat64(chunk.offset + start + 48, true),
+    };
   }
 
   private readSessionPosition(view: DataView, at: number): EnvelopeCheck {

@@ -4,7 +4,7 @@ import { type Application, applicationOf, type Patches } from '../deploys/applic
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
 import { TimeMarks } from '../time/time-marks.ts';
 import { CommandIdTable } from './command-id-table.ts';
-import { envelopeKinds, EnvelopeReader } from './envelope.ts';
+import { envelopeKinds, EnvelopeReader, hasId } from './envelope.ts';
 import { initialTokens, tokensAfter } from './fencing-tokens.ts';
 import type { TokenState } from './fencing-tokens.ts';
 import { SessionTable } from './session-table.ts';
@@ -69,7 +69,7 @@ export class Interpreter {
 
   /** True if the reply to the current command becomes part of the replicated state. */
   get storesReply(): boolean {
-    return this.reader.kind === envelopeKinds.sessionCommand || this.reader.kind === envelopeKinds.idCommand;
+    return this.reader.kind === envelopeKinds.sessionCommand || hasId(this.reader.kind);
   }
 
   /**
@@ -97,7 +97,10 @@ export class Interpreter {
     // A seal changes no state, so the state before it is also the state at the base of the next era.
     if (reader.kind === envelopeKinds.seal) return 'seal';
     this.ordinal += 1;
-    if (reader.clusterMs > this.clusterMs) this.clusterMs = reader.clusterMs;
+    if (reader.clusterMs > this.clusterMs) {
+      this.clusterMs = reader.clusterMs;
+      this.commandIds.expire(this.clusterMs);
+    }
     this.wallMs = reader.wallMs;
     if (this.tenure !== 0 || reader.kind === envelopeKinds.beginTenure) this.marks.advance(this.ordinal - 1, this.clusterMs);
     return reader.isPatch ? this.judgePatch(this.patches as Patches, index) : this.judge(index);
@@ -135,8 +138,10 @@ export class Interpreter {
       case envelopeKinds.tenureCommand:
         return reader.number === this.tenure ? 'run' : 'tenure-over';
       case envelopeKinds.idCommand:
-        if (reader.number !== 0 && reader.number !== this.tenure) return 'tenure-over';
-        return this.commandIds.find(reader.id().text, this.clusterMs) === undefined ? 'run' : 'id-used';
+        return this.withId();
+      case envelopeKinds.keptIdCommand:
+        if (reader.retentionMs > 0) this.commandIds.keepFor(reader.retentionMs, this.clusterMs);
+        return this.withId();
       case envelopeKinds.seal:
         return 'seal';
       default:
@@ -154,11 +159,7 @@ export class Interpreter {
     const { reader } = this;
     if (reader.kind === envelopeKinds.sessionCommand)
       this.sessions.store(reader.session, reader.sessionSequence, this.storedReply?.(reply) ?? reply);
-    else if (reader.kind === envelopeKinds.idCommand) {
-      const { text: id, checksum } = reader.id();
-      // The reply is copied, because its caller may modify it, and because it may be a small part of a large buffer.
-      this.commandIds.add({ id, checksum, appliedMs: this.clusterMs, reply: new Uint8Array(reply) });
-    }
+    else if (hasId(reader.kind)) this.commandIds.add(reader.id(), this.clusterMs, reply);
   }
 
   restore(state: RestoredState): void {
@@ -172,6 +173,12 @@ export class Interpreter {
     this.owner.versionInForce = state.version;
     this.sessions.replace(state.sessions);
     this.commandIds.replace(state.commandIds);
+  }
+
+  private withId(): Verdict {
+    const { reader } = this;
+    if (reader.number !== 0 && reader.number !== this.tenure) return 'tenure-over';
+    return this.commandIds.find(reader.id().text, this.clusterMs) === undefined ? 'run' : 'id-used';
   }
 
   private inSession(): Verdict {

@@ -7,7 +7,7 @@ import type { SessionCheck } from './session-table.ts';
 /** Why a command with a session or an id is not applied. */
 export type Repeat = 'id-used' | Exclude<SessionCheck, 'fresh'>;
 
-type Reporter = Pick<Member<unknown>, 'error' | 'log'>;
+type Reporter = Pick<Member<unknown>, 'error'>;
 
 /** Returns the stored reply to the interpreter's current command, or the error in its place. */
 export function replyToRepeat(
@@ -30,12 +30,25 @@ export function replyToRepeat(
 }
 
 function replyToUsedId(member: Reporter, { reader, commandIds, clusterMs }: Interpreter): Uint8Array | ConsensusError {
-  const { text, checksum } = reader.id();
+  const { text, checksum, fingerprint } = reader.id();
   const first = commandIds.find(text, clusterMs) as AppliedCommand;
-  const what = `the id ${JSON.stringify(text)}`;
-  if (first.checksum !== checksum)
-    member.log('warn', `a command was not applied, because a different one has used ${what}. Give each command its own id.`);
+  // The entry may be a patch. If the checksums differ, `CallerCommands` therefore takes a closer look at the command itself.
+  const isSame = fingerprint === 0 || first.fingerprint === 0 ? checksum === first.checksum : fingerprint === first.fingerprint;
+  return isSame ? storedReply(member, text, first) : usedIdError(member, text);
+}
+
+/** Returns the answer to a repetition of `first`. */
+export function storedReply(member: Reporter, id: string, first: AppliedCommand): Uint8Array | ConsensusError {
   if (first.reply !== undefined) return first.reply.slice();
-  const dropped = `the command with ${what} took effect earlier, but its reply is no longer stored. Read the state instead.`;
-  return member.error('E_SESSION_EXPIRED', dropped, 'unknown');
+  const text = `the command with the id ${JSON.stringify(id)} took effect earlier, but its reply is no longer stored. Read the state instead.`;
+  return member.error('E_SESSION_EXPIRED', text, 'unknown');
+}
+
+/** Returns the error for a command that differs from the first one with its id, or that may differ. */
+export function usedIdError(member: Reporter, id: string, isCertain = true): ConsensusError {
+  const what = `the first command with the id ${JSON.stringify(id)} was already decided`;
+  const text = isCertain
+    ? `${what}, and this one differs from it, so it was not applied. Give each command its own id, and repeat a command unchanged.`
+    : `${what} while a member ran an older release, and this one may or may not be the same. It was not applied again. Read the state.`;
+  return member.error('E_ID_USED', text, isCertain ? 'not-applied' : 'unknown');
 }

@@ -13,8 +13,11 @@ export interface CapturedState {
   readonly versionInForce: number;
   /** The tenure at `index`, for `InitialState.tenure`. Present if the state is a checkpoint, which may be older than the status. */
   readonly tenure?: number | undefined;
-  /** The ids of the commands up to `index`, for `InitialState.commandIds`. Absent if no command had an id. */
-  readonly commandIds?: Uint8Array | undefined;
+  /**
+   * The ids of the commands up to `index`, for `InitialState.commandIds`. They are chunks of one
+   * sequence of bytes. Absent if no command had an id.
+   */
+  readonly commandIds?: readonly Uint8Array[] | undefined;
   /**
    * Returns the next chunk of the snapshot, which is valid until the next call, or undefined at the end. Throws `E_ABORTED` after
    * `close`, `E_NOT_READY` if a peer's snapshot has replaced the state, and `E_STATE_MACHINE` if the state machine fails.

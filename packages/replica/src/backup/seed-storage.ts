@@ -23,8 +23,8 @@ export interface InitialState {
   readonly entries?: readonly EntryBatch[];
   /** The tenure in which the state was captured, without which the leader's commands in `entries` would be skipped. Default: 0. */
   readonly tenure?: number;
-  /** The `commandIds` of the captured state, without which a repeated command in `entries` would be applied again. Default: none. */
-  readonly commandIds?: Uint8Array | undefined;
+  /** The `commandIds` of the captured state, without which a repeated command would be applied again. Default: none. */
+  readonly commandIds?: readonly Uint8Array[] | undefined;
   /** The `tokenOffset` in the old cluster's status, with which fencing tokens rise even if the clock is behind. Default: 0. */
   readonly tokenOffset?: number | undefined;
   /** A command to apply after `entries`, and before any other. Default: none. */

@@ -82,7 +82,7 @@ export class Checkpoints<M> {
   /** Continues from the checkpoint that the engine has at the start. */
   adopt({ index, id, section, state }: StartingHead): void {
     const { current } = this.marking;
-    const { ordinal, clusterMs, version, tenure, commandIds } = state;
+    const { ordinal, clusterMs, version, tenure } = state;
     this.last = {
       index,
       section,
@@ -90,11 +90,11 @@ export class Checkpoints<M> {
       clusterMs,
       version,
       tenure,
-      commandIds,
       meta: current?.id === id ? current : undefined,
     };
     this.begun = { index, ordinal };
     this.apply.restored(index, state);
+    this.last = { ...this.last, commandIds: this.apply.commandIds.encode() };
     this.member.memory.replaced(0);
   }
 

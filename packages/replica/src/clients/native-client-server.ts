@@ -255,7 +255,7 @@ export class NativeClientServer<M> {
       if (id !== undefined) {
         const done: Done = (error, result) => answers.answer(token, error, result, true);
         const stored = storedId(id, guard?.owner ?? '');
-        if (typeof stored === 'string') this.callers.submit(command, deadlineMs, { id: stored }, done, slackMs);
+        if (typeof stored === 'string') this.callers.submit(command, deadlineMs, { id: stored }, done, { slackMs, sent });
         else done(stored, undefined);
         continue;
       }

@@ -1,6 +1,6 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { MemberId, PrepareFailed } from '@quorate/interface';
-import { envelopeKinds, type EnvelopeReader } from '../apply/envelope.ts';
+import { envelopeKinds, hasId, type EnvelopeReader } from '../apply/envelope.ts';
 import type { Member } from '../member.ts';
 import type { PeerLinks } from '../peers/links.ts';
 
@@ -93,7 +93,7 @@ export class LongCalls<M> {
 
 /** Returns what all attempts of a call have in common. */
 function keyOf(call: EnvelopeReader): string {
-  if (call.kind === envelopeKinds.idCommand) return `id ${call.id().text}`;
+  if (hasId(call.kind)) return `id ${call.id().text}`;
   if (call.kind === envelopeKinds.sessionCommand) return `session ${call.session} ${call.sessionSequence}`;
   return `member ${call.origin} ${call.incarnation} ${call.sequence}`;
 }

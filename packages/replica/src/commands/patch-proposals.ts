@@ -1,7 +1,7 @@
 import { ConsensusError, invariant } from '@quorate/interface';
 import type { Forward, RoleChange, Stamp } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
-import { envelopeKinds, EnvelopeReader } from '../apply/envelope.ts';
+import { envelopeKinds, EnvelopeReader, hasId } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';
 import { applicationOf, type Patches, type Shape } from '../deploys/application.ts';
 import type { Features } from '../features/features.ts';
@@ -158,6 +158,6 @@ export class PatchProposals<M> {
 }
 
 function claimOf(reader: EnvelopeReader): string | number | undefined {
-  if (reader.kind === envelopeKinds.idCommand) return reader.id().text;
+  if (hasId(reader.kind)) return reader.id().text;
   return reader.kind === envelopeKinds.sessionCommand ? reader.session : undefined;
 }

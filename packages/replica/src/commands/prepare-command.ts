@@ -38,6 +38,6 @@ export function wrongLeader<M>(member: Member<M>): ConsensusError {
 }
 
 /** The leader's refusals of single commands travel as texts. These keep their code, and all others are failures of `prepare`. */
-export function keepsCode(code: string | undefined): code is 'E_QUOTA' | 'E_VERSION' | 'E_TIMEOUT' {
-  return code === 'E_QUOTA' || code === 'E_VERSION' || code === 'E_TIMEOUT';
+export function keepsCode(code: string | undefined): code is 'E_QUOTA' | 'E_VERSION' | 'E_TIMEOUT' | 'E_ID_USED' {
+  return code === 'E_QUOTA' || code === 'E_VERSION' || code === 'E_TIMEOUT' || code === 'E_ID_USED';
 }

@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import type { ConsensusErrorCode, LinkId } from '@quorate/interface';
-import { envelopeBytes, isLeaderOnly, principalOf, writeEnvelope } from '../apply/envelope.ts';
+import { envelopeBytes, envelopeKinds, isLeaderOnly, principalOf, withoutRetention, writeEnvelope } from '../apply/envelope.ts';
 import type { Ending, Uses } from '../components.ts';
 import { featureOfEntry } from '../features/feature-table.ts';
 import type { Features } from '../features/features.ts';
@@ -18,7 +18,7 @@ import { waiterFlags, type Waiters, waiterStates } from './waiters.ts';
 
 /** The components of the member that `Proposals` uses. */
 interface ProposalParts<M> extends Omit<RefusalParts<M>, 'inDoubt'> {
-  readonly features: Uses<Features<M>, 'obstacle'>;
+  readonly features: Uses<Features<M>, 'obstacle' | 'has'>;
   readonly staging: Uses<Staging<M>, 'slab' | 'builder' | 'runs' | 'trim'>;
   readonly patches: Uses<PatchProposals<M>, 'order'> | undefined;
 }
@@ -84,6 +84,7 @@ export class Proposals<M> {
       position,
       number: submission.number ?? 0,
       principal,
+      fingerprint: submission.id?.fingerprint,
     });
     slab.chunk.set(command, start + headBytes);
     const wantedUntilMs = urgent || isReserved ? Number.POSITIVE_INFINITY : submission.deadlineMs - (submission.slackMs ?? 0);
@@ -178,15 +179,19 @@ export class Proposals<M> {
     for (let i = 0; i < count; i++) {
       const sequence = batch.at(i);
       const slot = sequence & waiters.mask;
-      const chunk = waiters.chunks[slot] as Uint8Array;
-      const start = waiters.starts[slot] as number;
+      let chunk = waiters.chunks[slot] as Uint8Array;
+      let start = waiters.starts[slot] as number;
+      let length = waiters.lengths[slot] as number;
+      if (chunk[start + 1] === envelopeKinds.keptIdCommand && !this.parts.features.has(member.role?.leader ?? 0, 'idRetention')) {
+        chunk = withoutRetention(chunk.subarray(start, start + length));
+        [start, length] = [0, chunk.length];
+      }
       const feature = featureOfEntry[chunk[start + 1] as number];
       const obstacle = feature && this.parts.features.obstacle(feature, member.role?.leader ?? 0);
       if (obstacle !== undefined) {
         this.refusals.unprepared(sequence, member.error('E_VERSION', obstacle, 'not-applied'));
         continue;
       }
-      const length = waiters.lengths[slot] as number;
       lengths.push(length);
       member.memory.proposed(length);
       this.parts.staging.builder.add(chunk, start, length);

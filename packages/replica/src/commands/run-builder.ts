@@ -7,12 +7,12 @@ import { ChunkView } from '../apply/envelope.ts';
  * reused for all batches.
  */
 export class RunBuilder {
+  count = 0;
   private readonly crc32: Crc32;
   private readonly view = new ChunkView();
   private body: Uint8Array[] = [];
   private ends: Uint32Array = new Uint32Array(16);
   private checksums: Uint32Array = new Uint32Array(16);
-  private count = 0;
   private bytes = 0;
   private chunk: Uint8Array | undefined;
   private from = 0;

@@ -1,4 +1,4 @@
-import { envelopeKinds, isLeaderOnly } from '../apply/envelope.ts';
+import { envelopeKinds, hasId, isLeaderOnly } from '../apply/envelope.ts';
 import type { CommandId, EnvelopeKind, SessionPosition } from '../apply/envelope.ts';
 import { waiterFlags } from './waiters.ts';
 import type { Receiver } from './waiters.ts';
@@ -10,7 +10,7 @@ export interface Submission {
   readonly position: SessionPosition | undefined;
   /** The tenure of a leader task's command. */
   readonly number?: number;
-  /** The id of an `idCommand`. */
+  /** The id of a `keptIdCommand`. */
   readonly id?: CommandId | undefined;
   /** True for a caller's command that has a tenure. */
   readonly isFenced?: boolean;
@@ -28,7 +28,7 @@ export interface Submission {
 /** Returns the flags with which a command starts to wait, which say whether and where it may be retried, and whether it may overtake. */
 export function flagsOf({ kind, isFenced, overtakes }: Submission): number {
   if (isFenced === true) return waiterFlags.leaderOnly | waiterFlags.fenced | waiterFlags.overtakes;
-  if (kind === envelopeKinds.sessionCommand || kind === envelopeKinds.idCommand) return waiterFlags.session;
+  if (kind === envelopeKinds.sessionCommand || hasId(kind)) return waiterFlags.session;
   const isFirst = overtakes === true || kind === envelopeKinds.openSession || kind === envelopeKinds.beginTenure;
   return (isLeaderOnly(kind) ? waiterFlags.leaderOnly : 0) | (isFirst ? waiterFlags.overtakes : 0);
 }

@@ -4,7 +4,7 @@ import { envelopeKinds } from '../apply/envelope.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
 import { memberName } from '../membership/member-name.ts';
 import { replicaStateOf } from '../snapshots/replica-state-of.ts';
-import { encodeReplicaState } from '../snapshots/snapshot-format.ts';
+import { splitReplicaState } from '../snapshots/snapshot-format.ts';
 import { SnapshotSlices } from '../snapshots/snapshot-slices.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
 import { repairSteps, type SendRepair } from './repair-target.ts';
@@ -109,8 +109,8 @@ export class RepairCall<M> {
       if (member.options.stateMachine.durable !== undefined) return this.order(repairSteps.replace, 0);
       const reader = member.machine.snapshot();
       if (reader === undefined) return this.fail('E_STATE_MACHINE', "the state machine's snapshot failed. See the log event.");
-      const head = encodeReplicaState(replicaStateOf(apply, member.versionInForce));
-      this.source = { reader, slices: new SnapshotSlices(reader, head, member.options.host) };
+      const { head, ids } = splitReplicaState(replicaStateOf(apply, member.versionInForce));
+      this.source = { reader, slices: new SnapshotSlices(reader, head, member.options.host, ids) };
       this.unsent = head;
     }
     const { reader, slices } = this.source;

@@ -5,7 +5,7 @@ import { applicationOf } from '../deploys/application.ts';
 
 /** The replicated state that shows whether a feature is active. */
 export interface FeatureState {
-  readonly commandIds: { readonly isUsed: boolean };
+  readonly commandIds: { readonly isUsed: boolean; readonly retentionMs: number };
   readonly protocols: { readonly eraNumber: number };
 }
 
@@ -23,8 +23,8 @@ interface FeatureRule {
   readonly ofAll?: string;
   /** Default: every member of this release supports it. */
   readonly isOffered?: (member: Setting) => boolean;
-  /** A kind of entry that no leader proposes until all members support the feature. The first such entry activates it. */
-  readonly entry?: keyof typeof envelopeKinds;
+  /** The kinds of entry that no leader proposes until all members support the feature. The first such entry activates it. */
+  readonly entries?: readonly (keyof typeof envelopeKinds)[];
   /** True from the index that has activated it. Members without it cannot read the log from there on, and are refused. */
   readonly isActive?: (state: FeatureState) => boolean;
 }
@@ -45,10 +45,10 @@ const table = {
   commandIds: {
     bit: 7,
     ofAll: 'commands with ids',
-    entry: 'idCommand',
+    entries: ['idCommand', 'keptIdCommand'],
     isActive: (state: FeatureState): boolean => state.commandIds.isUsed,
   },
-  // A seal is not listed as `entry`, because the caller of a change may excuse members that are down.
+  // A seal is not listed in `entries`, because the caller of a change may excuse members that are down.
   protocolChange: {
     bit: 8,
     ofAll: 'change of protocol',
@@ -70,6 +70,12 @@ const table = {
   fillers: { bit: 16 },
   // The journal's record of the state's hash and verdict. It is local, but an earlier release cannot open it.
   checkedStates: { bit: 18 },
+  // Until every member has this, the leader turns each `keptIdCommand` into an `idCommand`.
+  idRetention: {
+    bit: 17,
+    ofAll: 'the retention of ids',
+    isActive: (state: FeatureState): boolean => state.commandIds.retentionMs > 0,
+  },
   fragments: { bit: fragmentsBit as number },
 } as const;
 
@@ -82,10 +88,7 @@ export const allFeatures = Object.keys(featureTable) as readonly Feature[];
 
 /** The feature that each kind of entry needs, by the number of the kind. */
 export const featureOfEntry: readonly (Feature | undefined)[] = Array.from({ length: 256 }, (_, kind) =>
-  allFeatures.find((feature) => {
-    const { entry } = featureTable[feature];
-    return entry !== undefined && envelopeKinds[entry] === kind;
-  }),
+  allFeatures.find((feature) => featureTable[feature].entries?.some((entry) => envelopeKinds[entry] === kind)),
 );
 
 /** Returns the set of the features that match. */

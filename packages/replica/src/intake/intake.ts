@@ -50,6 +50,8 @@ export interface IntakeParts<M> extends PatchParts<M> {
   readonly isSealing: () => boolean;
   /** True while a version of the state machine must be activated first. */
   readonly awaitsVersion: () => boolean;
+  /** Called when this leader admits a new command id. */
+  readonly onNewId: () => void;
 }
 
 /** Takes the commands of the leader's own callers and of its followers into the log. */

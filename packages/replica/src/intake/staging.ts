@@ -6,6 +6,7 @@ import {
   EnvelopeStamper,
   envelopeVersion,
   fillerEnvelopeVersion,
+  hasId,
   ownEntry,
   patchEnvelopeVersion,
 } from '../apply/envelope.ts';
@@ -17,11 +18,15 @@ import { waiterFlags } from '../commands/waiters.ts';
 import { applicationOf } from '../deploys/application.ts';
 import { featureOfEntry } from '../features/feature-table.ts';
 import { tooLate } from './backlog.ts';
+import { IdGate } from './id-gate.ts';
 import type { IntakeParts } from './intake.ts';
 import { type OpenRun, OpenRuns } from './open-runs.ts';
 import { isChecked } from './preloading.ts';
 
-type StagingParts<M> = Pick<IntakeParts<M>, 'member' | 'apply' | 'disk' | 'features' | 'clock' | 'forwarding' | 'patches'>;
+type StagingParts<M> = Pick<
+  IntakeParts<M>,
+  'member' | 'apply' | 'disk' | 'features' | 'clock' | 'forwarding' | 'patches' | 'onNewId'
+>;
 type Times = Pick<Stamp, 'clusterMs' | 'wallMs'>;
 
 /** The initial size of the slab on a node, where most replicas are idle. */
@@ -33,6 +38,7 @@ export class Staging<M> {
   builder: RunBuilder;
   readonly runs: OpenRuns = new OpenRuns();
   private readonly parts: StagingParts<M>;
+  private readonly ids: IdGate<M>;
   private stamper = new EnvelopeStamper();
   private nextId = 1;
 
@@ -40,6 +46,7 @@ export class Staging<M> {
     this.parts = parts;
     this.slab = new CommandSlab(parts.member.share && smallSlabBytes);
     this.builder = new RunBuilder(parts.member.options.host.crc32);
+    this.ids = new IdGate(parts, () => this.runs.list.reduce((sum, run) => sum + run.count - run.reported, this.builder.count));
   }
 
   /** Frees the buffers that have grown with the load. Called between batches. */
@@ -55,18 +62,31 @@ export class Staging<M> {
 
   /**
    * Stamps one command in place, lets the state machine prepare it, and adds it to the batch. Returns an error if `prepare`
-   * fails, the command would enlarge a full state, or a member could not read it.
+   * fails, the command would enlarge a full state, its id is refused, or a member could not read it.
    */
   addStamped(chunk: Uint8Array, start: number, length: number, stamp: Times, flags = 0): ConsensusError | undefined {
-    const { member, features, disk, patches } = this.parts;
-    const isLimited = member.memory.isFull || disk.isLimiting;
-    const { memory } = member;
-    const prepares = member.options.stateMachine.prepare !== undefined;
+    const { member, features } = this.parts;
     this.stamper.stamp(chunk, stamp.clusterMs, stamp.wallMs, start);
     const kind = chunk[start + 1] as EnvelopeKind;
     const feature = featureOfEntry[kind];
     const obstacle = feature && features.entryObstacle(feature);
     if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
+    if (!hasId(kind)) return this.addAdmitted(chunk, start, length, stamp, flags);
+    const given = chunk.subarray(start, start + length);
+    const entry = this.ids.admit(given);
+    if (entry instanceof ConsensusError) return entry;
+    // Neighbours in one chunk are proposed as one piece.
+    return entry === given
+      ? this.addAdmitted(chunk, start, length, stamp, flags)
+      : this.addAdmitted(entry, 0, entry.length, stamp, flags);
+  }
+
+  private addAdmitted(chunk: Uint8Array, start: number, length: number, stamp: Times, flags: number): ConsensusError | undefined {
+    const { member, disk, patches } = this.parts;
+    const isLimited = member.memory.isFull || disk.isLimiting;
+    const { memory } = member;
+    const prepares = member.options.stateMachine.prepare !== undefined;
+    const kind = chunk[start + 1] as EnvelopeKind;
     const isLate = (flags & waiterFlags.late) !== 0;
     const filler = isLate && patches?.isOn !== true ? this.filler() : undefined;
     if (filler !== undefined) {

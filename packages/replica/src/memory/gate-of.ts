@@ -4,7 +4,7 @@ import type { Replica } from '../replica.ts';
 import type { MemoryGate } from './memory-gate.ts';
 
 /** Returns the part of a replica that limits its memory. */
-export function memoryGateOf(replica: Replica): Pick<MemoryGate, 'installLimit' | 'limitBy' | 'report' | 'use'> {
+export function memoryGateOf(replica: Replica): Pick<MemoryGate, 'countIds' | 'installLimit' | 'limitBy' | 'report' | 'use'> {
   invariant(replica instanceof MemberRuntime, 'only a replica from createReplica has a memory gate');
   return replica.parts.member.memory;
 }

@@ -1,5 +1,6 @@
 import type { Host, MemoryUse } from '@quorate/interface';
 import { growthPerByte } from './growth-window.ts';
+import { IdShare } from './id-share.ts';
 import type { MemorySource } from './memory-source.ts';
 import { addUse, lowerUse, memoryStatus, noMemory, onHeap, usedShare } from './memory-use.ts';
 import type { MemoryStatus } from './memory-use.ts';
@@ -27,6 +28,7 @@ const deferral = { fromMs: 5, weight: 8, pause: 2000 } as const;
  */
 export class MemoryBudget {
   readonly limit: MemoryUse;
+  readonly ids: IdShare = new IdShare();
   /** What the commands in flight from here are expected to add to the states. */
   pendingGrowthBytes = 0;
   /** The heap that the leaders here hold for their patches in flight. */
@@ -189,9 +191,10 @@ export class MemoryBudget {
     return this.examined.use;
   }
 
-  /** Returns what the process holds besides the states that report their use. */
+  /** Returns what the process holds besides command ids and the states that report their use. */
   private allocated(): MemoryUse {
     const all = this.source.allocated();
-    return addUse(noMemory, addUse(all, lowerUse(all, this.reported), -1), unknownWeight);
+    const known = addUse(this.reported, { heapBytes: 0, totalBytes: this.ids.allocatedBytes(this.clock.monotonicMs()) });
+    return addUse(noMemory, addUse(all, lowerUse(all, known), -1), unknownWeight);
   }
 }

@@ -1,9 +1,11 @@
 import type { ConsensusError, MemberId, MemoryUse, Stamp } from '@quorate/interface';
+import type { HeldIds } from '../apply/command-id-table.ts';
 import { applicationOf, type Patches } from '../deploys/application.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { allowanceProblem, type CallMemory, processProblem } from './call-limit.ts';
 import { DeleteReserve } from './delete-reserve.ts';
+import { IdShare } from './id-share.ts';
 import type { InstallLimit } from './install-guard.ts';
 import type { MemoryBudget } from './memory-budget.ts';
 import { lowerUse, memoryStatus, noMemory, usedShare } from './memory-use.ts';
@@ -26,6 +28,9 @@ export class MemoryGate<M = unknown> {
   report: (() => MemoryStatus | undefined) | undefined;
   /** Undefined on a node, which reserves memory for a replica before it is added. */
   installLimit: InstallLimit | undefined;
+  /** The memory of command ids, which a node's replicas share. */
+  ids: IdShare = new IdShare();
+  countIds: ((now: number) => HeldIds | undefined) | undefined;
   private readonly member: Member<M>;
   private readonly meter: StateMeter;
   private budget: MemoryBudget | undefined;
@@ -46,12 +51,15 @@ export class MemoryGate<M = unknown> {
   constructor(member: Member<M>) {
     this.member = member;
     this.meter = new StateMeter(member);
+    this.ids.users.add(this);
   }
 
   /** Must be called before the replica starts. On a node, `otherNodes` returns the levels of the group's other nodes. */
   limitBy(budget: MemoryBudget, otherNodes?: () => readonly MemoryLevel[]): void {
     this.budget = budget;
     this.otherNodes = otherNodes;
+    this.ids = budget.ids;
+    this.ids.users.add(this);
     this.patches = applicationOf(this.member.options.stateMachine)?.patches;
     if (this.patches !== undefined) this.patches.callLimit = (call, nextBytes) => this.callProblem(budget, call, nextBytes);
     this.replaced(0);
@@ -114,6 +122,15 @@ export class MemoryGate<M = unknown> {
     this.hasWarned = true;
     member.counters.refused += 1;
     return member.error('E_QUOTA', text, 'not-applied');
+  }
+
+  /** Returns a member or node that has no room for another command id. */
+  fullOfIds(now: number): { readonly name: string; readonly limit: MemoryUse | undefined } | undefined {
+    const { budget, ids } = this;
+    const limit = (budget ?? this.installLimit?.source)?.limit;
+    if (ids.isFull(limit, now)) return { name: this.member.options.name, limit };
+    if (this.otherNodes !== undefined) return this.otherNodes().find((level) => level.isFullOfIds === true);
+    return budget && this.otherMembers(budget, noMemory).find((level) => ids.isFull(level.limit, now));
   }
 
   proposed(commandBytes: number): void {

@@ -8,6 +8,8 @@ export interface MemoryLevel {
   readonly name: string;
   readonly use: MemoryUse;
   readonly limit: MemoryUse;
+  /** True if another node has reported that it has no room for more command ids. */
+  readonly isFullOfIds?: boolean;
 }
 
 export const noMemory: MemoryUse = { heapBytes: 0, totalBytes: 0 };

@@ -1,5 +1,5 @@
 import type { Crc32 } from '@quorate/interface';
-import { encodeReplicaState, snapshotTrailerBytes } from './snapshot-format.ts';
+import { snapshotTrailerBytes, splitReplicaState } from './snapshot-format.ts';
 import type { ReplicaState } from './snapshot-format.ts';
 
 /**
@@ -25,13 +25,13 @@ export function* seedSnapshot(
 ): Generator<Uint8Array, void> {
   // A `wallMs` of 0 means that no command was applied yet, so the members treat the cluster as new and may activate their own
   // version (see `VersionNegotiator`).
-  const head = encodeReplicaState({ ...inherited, wallMs: 0, sessions: [] });
-  let checksum = crc32(head, 0);
-  yield head;
-  for (const chunk of state) {
-    checksum = crc32(chunk, checksum);
-    yield chunk;
-  }
+  const { head, ids } = splitReplicaState({ ...inherited, wallMs: 0, sessions: [] });
+  let checksum = 0;
+  for (const chunks of [[head], ids, state])
+    for (const chunk of chunks) {
+      checksum = crc32(chunk, checksum);
+      yield chunk;
+    }
   const trailer = new Uint8Array(snapshotTrailerBytes);
   new DataView(trailer.buffer).setUint32(0, checksum, true);
   yield trailer;

@@ -1,6 +1,6 @@
 import { invariant, joinCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
-import { maxCommandIdBytes } from '../apply/command-id-table.ts';
+import { CommandIdTable, type EncodedIds, hasRetention, maxCommandIdBytes } from '../apply/command-id-table.ts';
 import type { TokenState } from '../apply/fencing-tokens.ts';
 import { sessionLimits } from '../apply/session-table.ts';
 import type { Session } from '../apply/session-table.ts';
@@ -15,7 +15,7 @@ export interface ReplicaState {
   readonly version: number;
   readonly sessions: Iterable<Session>;
   /** The encoded `CommandIdTable`, if it was ever used. */
-  readonly commandIds?: Uint8Array | undefined;
+  readonly commandIds?: EncodedIds | undefined;
   readonly tokens?: TokenState;
   /** The encoded `TimeMarks`, if there are any. */
   readonly marks?: Uint8Array | undefined;
@@ -29,22 +29,34 @@ export interface ReplicaState {
  * state machine's bytes, and the CRC-32 of all that (u32). All numbers are little-endian.
  *
  * Format 2 appends the tenure to the section, and format 3 also the active version (f64 each). Format 4 fills the rest of the
- * section with the command ids. The oldest format that can hold the state is written, so that older releases can read it.
+ * section with the command ids. In format 5 the ids have a retention, and follow the section, because there may be millions. The oldest format that can hold the state is written, so that older releases can read it.
  */
 export const snapshotResidue = 0x2144df1c;
 
 const magic = 0x314e5351;
-const newestFormat = 4;
+const newestFormat = 5;
 const headBytes = 16;
 /** The size of the checksum after the state machine's bytes. */
 export const snapshotTrailerBytes = 4;
 
-/** Encodes the snapshot's header and the replica's section. */
+/** Encodes all that precedes the state machine's bytes, in one piece. */
 export function encodeReplicaState(state: ReplicaState): Uint8Array {
+  const { head, ids } = splitReplicaState(state);
+  const bytes = new Uint8Array(ids.reduce((sum, { length }) => sum + length, head.length));
+  let at = 0;
+  for (const chunk of [head, ...ids]) {
+    bytes.set(chunk, at);
+    at += chunk.length;
+  }
+  return bytes;
+}
+
+/** Like {@link encodeReplicaState}, but it does not copy the command ids, which follow `head`. */
+export function splitReplicaState(state: ReplicaState): { readonly head: Uint8Array; readonly ids: EncodedIds } {
   const sessions = [...ownRecords(state), ...state.sessions];
-  const { commandIds = new Uint8Array(0) } = state;
-  const format = commandIds.length > 0 ? 4 : state.version > 1 ? 3 : state.tenure === 0 ? 1 : 2;
-  let bytes = 28 + tailBytes(format) + commandIds.length;
+  const { commandIds: ids = [] } = state;
+  const format = hasRetention(ids) ? 5 : ids.length > 0 ? 4 : state.version > 1 ? 3 : state.tenure === 0 ? 1 : 2;
+  let bytes = 28 + tailBytes(format);
   for (const { results } of sessions) {
     bytes += 28;
     for (const result of results.values()) bytes += 12 + result.length;
@@ -53,7 +65,7 @@ export function encodeReplicaState(state: ReplicaState): Uint8Array {
   const view = new DataView(out.buffer);
   view.setUint32(0, magic, true);
   view.setUint32(4, format, true);
-  view.setFloat64(8, bytes, true);
+  view.setFloat64(8, format === 4 ? ids.reduce((sum, { length }) => sum + length, bytes) : bytes, true);
   view.setFloat64(16, state.ordinal, true);
   view.setFloat64(24, state.clusterMs, true);
   view.setFloat64(32, state.wallMs, true);
@@ -62,10 +74,8 @@ export function encodeReplicaState(state: ReplicaState): Uint8Array {
   for (const session of sessions) at = writeSession(out, view, at, session);
   if (format > 1) view.setFloat64(at, state.tenure, true);
   if (format > 2) view.setFloat64(at + 8, state.version, true);
-  at += tailBytes(format);
-  out.set(commandIds, at);
-  invariant(at + commandIds.length === out.length, 'the encoded section must have the computed length');
-  return out;
+  invariant(at + tailBytes(format) === out.length, 'the encoded section must have the computed length');
+  return { head: out, ids };
 }
 
 /**
@@ -108,7 +118,8 @@ export interface RestoredState {
   readonly tenure: number;
   readonly version: number;
   readonly sessions: readonly Session[];
-  readonly commandIds?: Uint8Array;
+  /** For `CommandIdTable.replace`. */
+  readonly commandIds?: CommandIdTable | Uint8Array;
   readonly tokens?: TokenState;
   readonly marks?: Uint8Array | undefined;
 }
@@ -123,6 +134,8 @@ export class SnapshotDecoder {
   /** The number of upcoming bytes that `checksum` already includes. */
   private summedBytes = 0;
   private held: Uint8Array = new Uint8Array(0);
+  /** Set while the ids of format 5 arrive. `room` is the part of the table's buffer that the next bytes belong in. */
+  private ids: { readonly state: RestoredState; readonly steps: Iterator<Uint8Array, boolean>; room: Uint8Array } | undefined;
 
   constructor(crc32: Crc32, body: (chunk: Uint8Array) => void) {
     this.crc32 = crc32;
@@ -154,16 +167,30 @@ export class SnapshotDecoder {
       this.held = chunk.subarray(0, 0);
     }
     let bytes = this.held.length === 0 ? chunk : join(this.held, chunk);
-    if (this.state === undefined) {
+    if (this.state === undefined && this.ids === undefined) {
       const length = sectionLength(bytes);
       if (length === undefined) return false;
       if (length === 0 || bytes.length < headBytes + length) {
         this.held = bytes;
         return true;
       }
-      this.state = decodeSection(bytes.subarray(headBytes, headBytes + length), bytes[4] ?? 0);
-      if (this.state === undefined) return false;
+      const state = decodeSection(bytes.subarray(headBytes, headBytes + length), bytes[4] ?? 0);
+      if (state === undefined) return false;
+      if (state.commandIds instanceof CommandIdTable)
+        this.ids = { state, steps: state.commandIds.decode(), room: new Uint8Array(0) };
+      else this.state = state;
       bytes = bytes.subarray(headBytes + length);
+    }
+    while (this.ids !== undefined && (bytes.length > 0 || this.ids.room.length === 0)) {
+      const { ids } = this;
+      const part = bytes.subarray(0, ids.room.length);
+      ids.room.set(part);
+      [ids.room, bytes] = [ids.room.subarray(part.length), bytes.subarray(part.length)];
+      if (ids.room.length > 0) continue;
+      const step = ids.steps.next();
+      if (step.done !== true) ids.room = step.value;
+      else if (step.value) [this.state, this.ids] = [ids.state, undefined];
+      else return false;
     }
     const ready = bytes.length - snapshotTrailerBytes;
     if (ready > 0) this.body(bytes.subarray(0, ready));
@@ -217,7 +244,7 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
     sessions.push(session);
   }
   const idsAt = at + tailBytes(format);
-  if (format < 4 ? idsAt !== bytes.length : idsAt >= bytes.length) return undefined;
+  if (format === 4 ? idsAt >= bytes.length : idsAt !== bytes.length) return undefined;
   const record = sessions[0]?.id === 0 ? sessions.shift() : undefined;
   return {
     ordinal: view.getFloat64(0, true),
@@ -226,7 +253,7 @@ function decodeSection(bytes: Uint8Array, format: number): RestoredState | undef
     tenure: format > 1 ? view.getFloat64(at, true) : 0,
     version: format > 2 ? view.getFloat64(at + 8, true) : 1,
     sessions,
-    ...(format > 3 && { commandIds: new Uint8Array(bytes.subarray(idsAt)) }),
+    ...(format > 3 && { commandIds: format === 4 ? new Uint8Array(bytes.subarray(idsAt)) : new CommandIdTable() }),
     ...(record && { tokens: { offset: record.last, jumpFrom: -record.usedMs }, marks: record.results.get(record.last) }),
   };
 }

@@ -1,14 +1,22 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
+import type { EncodedIds } from '../apply/command-id-table.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
 import { snapshotTrailerBytes } from './snapshot-format.ts';
+
+/** Removes up to `maxBytes` from the front of a list of chunks, and returns them. */
+export function takeChunk(chunks: Uint8Array[], maxBytes: number): Uint8Array | undefined {
+  const chunk = chunks.shift();
+  if (chunk !== undefined && chunk.length > maxBytes) chunks.unshift(chunk.subarray(maxBytes));
+  return chunk?.subarray(0, maxBytes);
+}
 
 const pullBytes = 64 * 1024;
 const sliceBytes = 512 * 1024;
 /** Slices end on page boundaries where possible, because such writes can use direct I/O. */
 const pageBytes = 4096;
 
-/** Reads the state machine's snapshot in slices that suit the storage, and appends the checksum to the last one. */
+/** Reads the command ids and then the state machine's snapshot in slices that suit the storage, and appends the checksum to the last one. */
 export class SnapshotSlices {
   /** True once the last slice was read. */
   isEnded = false;
@@ -16,6 +24,7 @@ export class SnapshotSlices {
   private readonly host: Pick<Host, 'crc32' | 'monotonicMs'>;
   /** Two buffers that alternate, so that one slice can be filled while the previous one is being written. */
   private readonly buffers: Uint8Array[] = [];
+  private readonly ids: Uint8Array[];
   private count = 0;
   /** The bytes that were read past the end of the last slice. They begin the next one. */
   private rest: Uint8Array = new Uint8Array(0);
@@ -23,8 +32,9 @@ export class SnapshotSlices {
   private offset: number;
   private checksum: number;
 
-  constructor(reader: GuardedReader, head: Uint8Array, host: Pick<Host, 'crc32' | 'monotonicMs'>) {
+  constructor(reader: GuardedReader, head: Uint8Array, host: Pick<Host, 'crc32' | 'monotonicMs'>, ids: EncodedIds = []) {
     this.reader = reader;
+    this.ids = [...ids];
     this.host = host;
     this.offset = head.length;
     this.checksum = host.crc32(head, 0);
@@ -39,7 +49,7 @@ export class SnapshotSlices {
     let buffer = this.append(0, this.rest);
     let filled = this.rest.length;
     do {
-      const chunk = this.reader.next(pullBytes);
+      const chunk = takeChunk(this.ids, pullBytes) ?? this.reader.next(pullBytes);
       if (chunk === undefined) return this.end(buffer, filled);
       if (isFailure(chunk)) return chunk;
       buffer = this.append(filled, chunk);

@@ -6,9 +6,10 @@ import { Checkpoints } from '../checkpoints/checkpoints.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Member } from '../member.ts';
 import { DiskGuard } from './disk-guard.ts';
+import { recordBytes } from '../apply/id-segment.ts';
 import { replicaStateOf } from './replica-state-of.ts';
 import { SnapshotCalls } from './snapshot-calls.ts';
-import { encodeReplicaState, snapshotResidue } from './snapshot-format.ts';
+import { snapshotResidue, splitReplicaState } from './snapshot-format.ts';
 import { SnapshotRestore } from './snapshot-restore.ts';
 import { keepServedMs, SnapshotSchedule } from './snapshot-schedule.ts';
 import { SnapshotSlices } from './snapshot-slices.ts';
@@ -174,7 +175,7 @@ export class Snapshots<M> {
     // Of a checkpoint, only the replica's section is written whole each time.
     const snapshotBytes =
       this.checkpoints === undefined
-        ? Math.min(this.current?.bytes ?? 0, stateMachine.snapshotBytes?.() ?? Infinity)
+        ? Math.min(this.current?.bytes ?? 0, (stateMachine.snapshotBytes?.() ?? Infinity) + apply.commandIds.size * recordBytes)
         : (this.checkpoints.last?.section.length ?? 0);
     const growth = { entries, bytes: journalBytes - this.triedBytes, journalBytes, snapshotBytes };
     const { share } = member;
@@ -220,7 +221,7 @@ export class Snapshots<M> {
     this.begun(next.index);
     const reader = member.machine.snapshot();
     const meta = { ...next, version: reader?.version ?? next.version };
-    const head = encodeReplicaState(replicaStateOf(apply, member.versionInForce));
+    const { head, ids } = splitReplicaState(replicaStateOf(apply, member.versionInForce));
     if (reader === undefined) {
       this.guard.snapshotEnded();
       member.emit({ type: 'snapshot', stage: 'failed', meta });
@@ -230,7 +231,7 @@ export class Snapshots<M> {
     const taking: Taking = {
       meta,
       reader,
-      slices: new SnapshotSlices(reader, head, member.options.host),
+      slices: new SnapshotSlices(reader, head, member.options.host, ids),
       writer: undefined,
       bytes: 0,
       busy: true,

@@ -10,10 +10,12 @@ import type { ClusterClock } from './cluster-clock.ts';
 
 /** A quiet period of this length is worth an entry. It is the bound that docs/concepts/guarantees.md states. */
 const maxQuietMs = 10_000;
+/** Only an entry frees the memory of expired command ids, so a leader that holds ids looks for them at this interval. */
+const idCheckMs = 60_000;
 
 interface RecorderParts<M> {
   readonly member: Member<M>;
-  readonly apply: Uses<Apply<M>, 'applied' | 'ordinal' | 'clusterMs' | 'isBeforeFirstCommand'>;
+  readonly apply: Uses<Apply<M>, 'applied' | 'ordinal' | 'clusterMs' | 'isBeforeFirstCommand' | 'commandIds'>;
   readonly clock: ClusterClock;
   readonly features: PeerFeatures;
   readonly links: PeerLinks;
@@ -23,7 +25,7 @@ interface RecorderParts<M> {
 
 /**
  * Makes quiet periods survive restarts, by entries that carry only the time. A core that can quiesce gets no timer for that, which would
- * keep it awake. Its leader writes only when a member leaves, returns or takes over, which wakes the group anyway.
+ * keep it awake. Its leader writes only when a member leaves, returns or takes over, which wakes the group anyway, and when ids have expired.
  */
 export class TimeRecorder<M> {
   controlDeadlineMs: number = Number.POSITIVE_INFINITY;
@@ -43,6 +45,13 @@ export class TimeRecorder<M> {
 
   proceed(now: number): void {
     if (this.parts.member.role !== this.role || now >= this.controlDeadlineMs) this.record();
+  }
+
+  /** Called when this leader has admitted a command id. */
+  expectIds(): void {
+    if (this.controlDeadlineMs !== Number.POSITIVE_INFINITY) return;
+    this.controlDeadlineMs = this.parts.member.now() + idCheckMs;
+    this.parts.member.wakeControl();
   }
 
   /** Makes a leader record the time in its next turn, if that is overdue. */
@@ -81,8 +90,12 @@ export class TimeRecorder<M> {
     const { last, quiescent } = member.core.status();
     const now = member.now();
     if (quiescent === undefined) this.controlDeadlineMs = now + maxQuietMs - (clock.quietMs(now) % maxQuietMs);
+    const { commandIds: ids } = apply;
+    const keepsIds = ids.retentionMs > 0 && ids.size > 0;
+    if (keepsIds) this.controlDeadlineMs = Math.min(this.controlDeadlineMs, now + idCheckMs);
+    const hasExpiredIds = keepsIds && ids.heldAt(apply.clusterMs + clock.quietMs(now), ids.retentionMs).ids < ids.size;
     // These entries must neither pile up behind one that does not commit, nor use up the reserve of a full disk.
-    if (!this.isOverdue || last > apply.applied || snapshots.guard.isLimiting) return false;
+    if (!(this.isOverdue || hasExpiredIds) || last > apply.applied || snapshots.guard.isLimiting) return false;
     // A rejection needs no retry, because the next entry carries this period too.
     staging.proposeOwn(envelopeKinds.sessionCommand, 0, () => {});
     if (quiescent === undefined) this.controlDeadlineMs = now + maxQuietMs;

@@ -6,18 +6,21 @@ import {
   envelopeKinds,
   EnvelopeReader,
   EnvelopeStamper,
+  hasId,
   principalOf,
+  setRetention,
+  withoutRetention,
   writeEnvelope,
 } from '../../src/apply/envelope.ts';
 
-const id = { text: 'órder 7', checksum: 4_000_000_001 };
+const id = { text: 'órder 7', checksum: 4_000_000_001, fingerprint: 2 ** 52 };
 
 function wrap(
   kind: EnvelopeKind,
   command: Uint8Array,
   position?: { session: number; sequence: number; lowestUnanswered: number },
 ) {
-  const principal = kind === envelopeKinds.idCommand ? principalOf(id) : undefined;
+  const principal = hasId(kind) ? principalOf(id) : undefined;
   const head = envelopeBytes(kind) + (principal?.length ?? 0);
   // At an odd offset of a larger buffer, as in a slab or a frame.
   const bytes = new Uint8Array(7 + head + command.length);
@@ -28,6 +31,7 @@ function wrap(
     sequence: 2 ** 40,
     position,
     principal,
+    fingerprint: id.fingerprint,
     number: kind > envelopeKinds.beginTenure ? 2 ** 44 : 0,
   };
   writeEnvelope(new DataView(bytes.buffer), 7, fields);
@@ -56,9 +60,20 @@ describe('the envelope of a command', () => {
         number: kind > envelopeKinds.beginTenure ? 2 ** 44 : 0,
       });
       if (inSession) expect(reader).toMatchObject({ sessionSequence: 9, lowestUnanswered: 4 });
-      if (kind === envelopeKinds.idCommand) expect(reader.id()).toEqual(id);
+      if (kind === envelopeKinds.keptIdCommand) expect(reader.id()).toEqual(id);
       expect([...bytes.subarray(reader.commandAt)]).toEqual([1, 2, 3]);
     }
+  });
+
+  test('with an id takes the retention of the leader, or the form that older members read', () => {
+    const reader = new EnvelopeReader();
+    const bytes = wrap(envelopeKinds.keptIdCommand, Uint8Array.of(1, 2));
+    expect(withoutRetention(bytes)).toEqual(wrap(envelopeKinds.idCommand, Uint8Array.of(1, 2)));
+    expect([reader.read(withoutRetention(bytes)), reader.id()]).toEqual(['ok', { ...id, fingerprint: 0 }]);
+    setRetention(bytes, 600_000);
+    expect([reader.read(bytes), reader.retentionMs]).toEqual(['ok', 600_000]);
+    setRetention(bytes, -1);
+    expect(reader.read(bytes)).toBe('malformed');
   });
 
   test('of a later version or an unknown kind is told apart from a malformed one', () => {
@@ -67,7 +82,7 @@ describe('the envelope of a command', () => {
     later[0] = 3;
     expect(reader.read(later)).toBe('version');
     const unknown = wrap(1, new Uint8Array(0));
-    unknown[1] = 9;
+    unknown[1] = 10;
     expect(reader.read(unknown)).toBe('version');
     expect(reader.read(new Uint8Array(39))).toBe('malformed');
   });

@@ -32,7 +32,7 @@ test("a member on disk does not limit the others' state to its memory", () => {
   const limit = { heapBytes: 1, totalBytes: 1 };
   const announced = [1, 2].map((id) => {
     const { memory } = (cluster.node(id).replica as MemberRuntime<unknown>).parts.member;
-    memory.limitBy({ limit, noteChange() {} } as unknown as MemoryBudget);
+    memory.limitBy({ limit, ids: memory.ids, noteChange() {} } as unknown as MemoryBudget);
     return memory.announcedLimit;
   });
   expect(announced).toEqual([undefined, limit]);

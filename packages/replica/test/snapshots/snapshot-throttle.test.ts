@@ -16,7 +16,7 @@ class Scenario {
     wallMs: 0,
     tenure: 0,
     marks: { encode: () => undefined },
-    commandIds: { encode: () => undefined },
+    commandIds: { size: 0, encode: () => undefined },
     sessions: { list: () => [] },
   };
   private readonly snapshots: Snapshots<object>;

@@ -17,6 +17,8 @@ export interface LoadedBackup<Machine extends StateMachine = StateMachine> {
   readonly sha256: string;
   /** Returns the bytes of the state machine's snapshot, in chunks. */
   readonly state: () => Iterable<Uint8Array>;
+  /** Returns the ids of the commands, for `InitialState.commandIds`. Absent if no command had an id. */
+  readonly commandIds?: () => readonly Uint8Array[];
   /** The word for the file in the output of `verify` and `inspect`. Default `backup`. */
   readonly kind?: string;
   /**

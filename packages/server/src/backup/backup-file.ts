@@ -7,7 +7,7 @@ import { CommandError, orThrow } from '../offline/command-error.ts';
 import { ScratchEngine } from '../offline/scratch-engine.ts';
 import { foreignData } from '../bootstrap/foreign-data.ts';
 import type { BackupDefinition, LoadedBackup } from './backup-definition.ts';
-import { blockBytes, commonFormat, digestBytes, inBlocks, sizeFieldBytes } from './backup-format.ts';
+import { blockBytes, commonFormat, digestBytes, formatWithIds, inBlocks, sizeFieldBytes } from './backup-format.ts';
 import type { BackupFormat } from './backup-format.ts';
 
 /** Describes the program that reads a backup. */
@@ -26,7 +26,7 @@ export interface BackupReader<Machine extends StateMachine> extends Pick<
 }
 
 /** A backup file whose checksum has been verified. */
-type CheckedFile = Pick<LoadedBackup, 'info' | 'sha256' | 'state'>;
+type CheckedFile = Pick<LoadedBackup, 'info' | 'sha256' | 'state' | 'commandIds'>;
 
 const readBytes = 256 * 1024;
 const maxHeadBytes = 1024 * 1024;
@@ -93,7 +93,11 @@ export function withSnapshot<T>(path: string, machine: StateMachine, use: (backu
 }
 
 /** Verifies the layout and checksum of a backup file without loading it. Errors refer to the file as `name`. */
-export function checkBackup(path: string, own?: BackupFormat, name: string = path): Promise<Omit<CheckedFile, 'state'>> {
+export function checkBackup(
+  path: string,
+  own?: BackupFormat,
+  name: string = path,
+): Promise<Pick<CheckedFile, 'info' | 'sha256'>> {
   return withFile(path, async (file, head) => {
     const format = formatOf(head, own);
     if (format === undefined) throw unreadable(name, head, own === undefined ? {} : { format: own });
@@ -114,7 +118,9 @@ async function withFile<T>(path: string, use: (file: number, head: Buffer) => Pr
 }
 
 function formatOf(head: Buffer, own: BackupFormat | undefined): BackupFormat | undefined {
-  return [own, commonFormat].find((format) => format !== undefined && head.toString('latin1').startsWith(format.magic));
+  return [own, commonFormat, formatWithIds].find(
+    (format) => format !== undefined && head.toString('latin1').startsWith(format.magic),
+  );
 }
 
 async function check(path: string, file: number, format: BackupFormat): Promise<CheckedFile> {
@@ -128,7 +134,10 @@ async function check(path: string, file: number, format: BackupFormat): Promise<
   try {
     const head = JSON.parse(bytesAt(file, 0, headBytes).toString('utf8', format.magic.length)) as Record<string, unknown>;
     const info = format.info(head, bytesAt(file, headBytes, Math.min(stateBytes, blockBytes)));
-    return { info, sha256, state: () => chunksAt(file, headBytes, stateBytes) };
+    const { idBytes = 0 } = info;
+    if (idBytes < 0 || idBytes > stateBytes) throw new Error('the recorded size of its ids is invalid');
+    const ids = idBytes > 0 && { commandIds: () => [...chunksAt(file, headBytes, idBytes)] };
+    return { info, sha256, ...ids, state: () => chunksAt(file, headBytes + idBytes, stateBytes - idBytes) };
   } catch (error) {
     throw damaged(path, (error as Error).message);
   }

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
+import { takeChunk } from '@quorate/replica/internal';
 
 /**
  * A backup file consists of 512-byte blocks followed by their SHA-256, because `etcdctl snapshot save` accepts no other layout.
  *
  *     head     the magic line, then JSON, padded with spaces to the end of a block
- *     state    a snapshot of the state machine
+ *     state    the ids of commands, if the head has `idBytes`, and then a snapshot of the state machine
  *     padding  zeros, then the size of the state (8 bytes, big-endian)
  *     digest   the SHA-256 of everything before it
  */
@@ -34,6 +35,8 @@ export interface BackupInfo {
   readonly clusterMs: number;
   /** How far fencing tokens had jumped in earlier recoveries. Absent if they had not. */
   readonly tokenOffset?: number;
+  /** The size of the command ids in the backup. Absent if no command had an id. */
+  readonly idBytes?: number;
 }
 
 /** The header format of backup files, for a service that defines its own. */
@@ -66,6 +69,21 @@ export const commonFormat: BackupFormat = {
     };
   },
 };
+
+/** The format of every backup with command ids. A program that does not know it would take the ids for the state. */
+export const formatWithIds: BackupFormat = {
+  magic: 'quorate backup 2\n',
+  head: (info) => info,
+  info: (head, state) => ({
+    ...commonFormat.info(head, state),
+    idBytes: Number.isSafeInteger(head['idBytes']) ? Number(head['idBytes']) : lacks('idBytes'),
+  }),
+};
+
+/** Returns the field of a header that announces these ids. */
+export function idInfo(ids: readonly Uint8Array[] | undefined): Pick<BackupInfo, 'idBytes'> {
+  return ids === undefined ? {} : { idBytes: ids.reduce((sum, { length }) => sum + length, 0) };
+}
 
 function lacks(name: string): never {
   throw new Error(`its header has no field ${name}`);
@@ -100,7 +118,8 @@ export interface BackupEncoder {
   end(): readonly Uint8Array[];
 }
 
-export function backupEncoder(info: BackupInfo, format: BackupFormat = commonFormat): BackupEncoder {
+export function backupEncoder(info: BackupInfo, own: BackupFormat = commonFormat): BackupEncoder {
+  const format = info.idBytes === undefined ? own : formatWithIds;
   const text = `${format.magic}${JSON.stringify(format.head(info))}`;
   const head = Buffer.alloc(inBlocks(Buffer.byteLength(text)), ' ');
   head.write(text);
@@ -124,7 +143,12 @@ export function backupEncoder(info: BackupInfo, format: BackupFormat = commonFor
 /** Chunks are small enough that reading and hashing one takes well below a millisecond. */
 const chunkBytes = 64 * 1024;
 
-/** Iterates over the chunks of a snapshot. The caller must close the reader. */
-export function* snapshotChunks(reader: { next(maxBytes: number): Uint8Array | undefined }): Generator<Uint8Array, void> {
-  for (let chunk = reader.next(chunkBytes); chunk !== undefined; chunk = reader.next(chunkBytes)) yield chunk;
+/** Iterates over the chunks of a snapshot, after those of `commandIds`. The caller must close the reader. */
+export function* snapshotChunks(
+  reader: { next(maxBytes: number): Uint8Array | undefined },
+  commandIds: readonly Uint8Array[] = [],
+): Generator<Uint8Array, void> {
+  const ids = [...commandIds];
+  const next = (): Uint8Array | undefined => takeChunk(ids, chunkBytes) ?? reader.next(chunkBytes);
+  for (let chunk = next(); chunk !== undefined; chunk = next()) yield chunk;
 }

@@ -5,7 +5,7 @@ import { argumentError, checkCallOptions, ConsensusError } from '@quorate/interf
 import { checkOptionNames } from '@quorate/interface/internal';
 import { defaultReplicaLimits } from '@quorate/replica';
 import type { CapturedState, Replica } from '@quorate/replica';
-import { encodeBackup, snapshotChunks } from './backup-format.ts';
+import { encodeBackup, idInfo, snapshotChunks } from './backup-format.ts';
 import type { BackupFormat, BackupInfo } from './backup-format.ts';
 
 /** Options of an online backup. */
@@ -65,13 +65,14 @@ export async function openBackup(
     ordinal,
     clusterMs,
     ...(tokenOffset !== undefined && { tokenOffset }),
+    ...idInfo(state.commandIds),
   };
   return {
     info,
     close: () => state.close(),
     async *[Symbol.asyncIterator]() {
       try {
-        for (const chunk of encodeBackup(info, snapshotChunks(state), format)) {
+        for (const chunk of encodeBackup(info, snapshotChunks(state, state.commandIds), format)) {
           yield Buffer.from(chunk);
           // Yield to the event loop, so that a fast reader does not starve the member's other work.
           await nextTurn();

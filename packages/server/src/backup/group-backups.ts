@@ -50,7 +50,7 @@ export async function restoreGroup(
     async (backup) => {
       // The new group has this program's name, so an older backup needs the known fields, which only its own name tells.
       const state = backup.machine.name === ownName ? backup.state() : snapshotChunks(backup.machine.snapshot());
-      await restore.run({ info: backup.info, state });
+      await restore.run({ info: backup.info, state, commandIds: backup.commandIds?.() });
       return verified(backup);
     },
     reader,

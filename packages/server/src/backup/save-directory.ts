@@ -7,7 +7,7 @@ import { examinedMachine } from '../offline/examined-machine.ts';
 import { ScratchEngine } from '../offline/scratch-engine.ts';
 import { withExport } from '../offline/with-export.ts';
 import type { ServiceDefinition, ServiceParts } from '../service/service-definition.ts';
-import { encodeBackup, snapshotChunks } from './backup-format.ts';
+import { encodeBackup, idInfo, snapshotChunks } from './backup-format.ts';
 
 interface StoppedMember {
   readonly service: ServiceDefinition;
@@ -26,7 +26,7 @@ export function saveDirectory(
   { service, parts, directory, machine, spare }: StoppedMember,
   save: (chunks: Iterable<Uint8Array>) => Promise<void>,
 ): Promise<void> {
-  const saveFrom = ({ clusterId, status }: ExaminedDirectory, reader: SnapshotReader): Promise<void> => {
+  const saveFrom = ({ clusterId, status, commandIds }: ExaminedDirectory, reader: SnapshotReader): Promise<void> => {
     const { ordinal, clusterMs, tokenOffset } = status;
     const owner = { service: service.name, stateMachine: machine.name, clusterId, wallMs: Date.now() };
     const info = {
@@ -36,8 +36,9 @@ export function saveDirectory(
       ordinal,
       clusterMs,
       ...(tokenOffset !== undefined && { tokenOffset }),
+      ...idInfo(commandIds),
     };
-    return save(encodeBackup(info, snapshotChunks(reader), service.backup?.format));
+    return save(encodeBackup(info, snapshotChunks(reader, commandIds), service.backup?.format));
   };
   const { durable } = spare;
   const copy = new ScratchEngine(spare);

@@ -18,6 +18,8 @@ import { examinedMachine } from './examined-machine.ts';
 /** What a member would find if it started from a data directory. */
 export interface ExaminedDirectory extends Pick<Identity, 'clusterId' | 'member' | 'name' | 'protocol'> {
   readonly status: ReplicaStatus;
+  /** The ids of the applied commands, for a backup. */
+  readonly commandIds: readonly Uint8Array[] | undefined;
   /** The repairs that the start would make, as the lines that it would log. */
   readonly repairs: readonly string[];
 }
@@ -73,7 +75,8 @@ export async function recoverDirectory<T>(
   // is the moment to inspect the state.
   const start: Transport['start'] = (_handlers, done) => {
     const status = replica.status();
-    results.push(look({ clusterId, member: self, name, protocol: status.protocol ?? protocol, status, repairs }));
+    const commandIds = replica.hooks?.commandIds?.();
+    results.push(look({ clusterId, member: self, name, protocol: status.protocol ?? protocol, status, commandIds, repairs }));
     done();
   };
   const replica = createReplica({

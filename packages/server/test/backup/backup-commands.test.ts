@@ -28,7 +28,7 @@ async function setUp() {
   const options = (name: string) => ({ name: 'n1', members: { n1: url }, core, directory: file(name), stateMachine: register() });
   const flags = (name: string): string[] => ['--name=n1', `--data-dir=${file(name)}`, `--listen-peer-urls=${url}`];
   const member = await openMember(options('old'));
-  await member.execute(encodeText('one'));
+  await member.execute(encodeText('one'), { id: 'first' });
   await member.backup(file('online'));
   await member.close();
   const create = (path: string): void => {
@@ -53,6 +53,8 @@ test('any service backs up a directory, verifies, inspects and restores', async 
   expect(await run(['restore', file('copy'), ...flags('new')])).toMatch(/^0 Restored .*n1 of cluster/u);
   const member = await openMember(options('new'));
   onTestFinished(() => member.close());
+  // The backup has the id, so the command is not applied again.
+  await member.execute(encodeText('one'), { id: 'first' });
   expect(decodeText(await member.read(new Uint8Array(0)))).toBe('["one"]');
 });
 

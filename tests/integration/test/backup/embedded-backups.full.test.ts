@@ -132,7 +132,7 @@ test('a file that is damaged, foreign or newer is refused before anything is wri
     [Buffer.from(whole).fill(0, 520, 521), recordingMachine(), /^E_BACKUP_DAMAGED: .*SHA-256/u],
     [whole, recordingMachine(1), /^E_VERSION/u],
     [whole, { ...recordingMachine(), name: 'other' }, /^E_BACKUP_FOREIGN: .*of the state machine diary/u],
-    [Buffer.from('quorate backup 2\n'), recordingMachine(), /^E_VERSION/u],
+    [Buffer.from('quorate backup 3\n'), recordingMachine(), /^E_VERSION/u],
     [Buffer.from('quorate-kv backup 1\n'), recordingMachine(), /^E_BACKUP_FOREIGN: .*a file written by quorate-kv/u],
     [Buffer.from('ZKSN\0\0\0\u0002'), recordingMachine(), /^E_BACKUP_FOREIGN: .*quorate-lock migrate/u],
     [etcd, recordingMachine(), /^E_BACKUP_FOREIGN: .*quorate-kv migrate/u],
