@@ -2,6 +2,7 @@
 export const mutationMarks = [
   'mutation threw halfway',
   'repeated id answered',
+  'used id rejected',
   'stale patch skipped',
   'state upgraded',
   'patch after a command',

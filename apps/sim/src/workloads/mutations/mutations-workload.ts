@@ -199,23 +199,44 @@ export class MutationsWorkload implements CheckedWorkload {
     else caller.client.submit(payment.command, deadlineMs, done);
   }
 
-  /** A payment with an id is sent three times: twice at once, so that the id is in flight, and once later. */
+  /**
+   * A payment with an id is sent three times: twice at once, so that the id is in flight, and once later with its keys in another order.
+   * If it has been answered by then, every second one is replaced with another payment under the same id.
+   */
   private callMembers(caller: Pick<Caller, 'number'>): void {
     const { world, cluster } = this.scene;
     const delaysMs = this.random() < 0.3 ? [0, 0, this.random() * 1000] : [0];
-    const { call, command, done } = this.payment(caller, delaysMs.length);
+    const { call, order, command, done } = this.payment(caller, delaysMs.length);
     const options = delaysMs.length > 1 ? { id: `call ${call}` } : undefined;
-    const send = (): void => {
+    let isAnswered = false;
+    const answered: Done = (error, reply) => {
+      isAnswered ||= reply !== undefined;
+      if (error?.code === 'E_ID_USED') world.ledger.violate('exactly-once', `a repetition of call ${call} got ${error.message}`);
+      done(error, reply);
+    };
+    const misused: Done = (error) => {
+      if (error === undefined) world.ledger.violate('exactly-once', `another payment with the id of call ${call} got a reply`);
+      else if (error.code === 'E_ID_USED') this.count('used id rejected');
+    };
+    const attemptOf = (isLast: boolean): readonly [Uint8Array, Done] => {
+      if (!isLast) return [command, answered];
+      if (isAnswered && call % 2 === 0)
+        return [encodeCommand({ type: 'pay', order: { ...order, amount: order.amount + 1 } }), misused];
+      return [encodeCommand({ order: Object.fromEntries(Object.entries(order).toReversed()), type: 'pay' }), answered];
+    };
+    const send = (isLast: boolean): void => {
       const member = pick(cluster.members, this.random());
       const { process, replica } = member;
       if (process === undefined) return done(undefined, undefined);
       process.input(() => {
         const early = options === undefined ? this.bugs.earlyAnswer?.(member, command) : undefined;
-        if (early === undefined) replica?.hooks?.execute?.(command, process.host.monotonicMs() + this.timeoutMs(), options, done);
+        const [sent, receiver] = attemptOf(isLast);
+        if (early === undefined)
+          replica?.hooks?.execute?.(sent, process.host.monotonicMs() + this.timeoutMs(), options, receiver);
         else done(undefined, early);
       });
     };
-    for (const delayMs of delaysMs) world.time.at(world.time.nowMs + delayMs, send);
+    for (const [i, delayMs] of delaysMs.entries()) world.time.at(world.time.nowMs + delayMs, () => send(i === 2));
   }
 
   /** Draws a payment. `done` takes the result of each attempt, or neither an error nor a reply if it was not sent. */
@@ -223,7 +244,7 @@ export class MutationsWorkload implements CheckedWorkload {
     { number }: Pick<Caller, 'number'>,
     attempts: number,
     token?: number,
-  ): { readonly call: number; readonly command: Uint8Array; readonly done: Done } {
+  ): { readonly call: number; readonly order: Order; readonly command: Uint8Array; readonly done: Done } {
     const { history, unknown, memory } = this;
     const [call, { floor }] = [++this.calls, history];
     const order: Order = {
@@ -249,7 +270,7 @@ export class MutationsWorkload implements CheckedWorkload {
         history.notApplied(call);
       }
     };
-    return { call, command: encodeCommand({ type: 'pay', order }), done };
+    return { call, order, command: encodeCommand({ type: 'pay', order }), done };
   }
 
   /** Returns undefined for a payment that was not run, because it was late, or an earlier attempt has cost a leader its role. */
