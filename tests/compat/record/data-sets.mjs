@@ -2,6 +2,7 @@ import { writeCounter, writeMutations, writeSpaces } from './writers/embedded.mj
 import { writeCatalog } from './writers/health.mjs';
 import { writeHotel } from './writers/hotel.mjs';
 import { writeBackup, writeKeys } from './writers/kv.mjs';
+import { writeIds } from './writers/ledger.mjs';
 import { writeLocks, writeProclamations, writeProclamationsBackup } from './writers/lock.mjs';
 import { writeGuess, writeMotel } from './writers/lost-fields.mjs';
 import { writeOwnProtocol } from './writers/own-protocol.mjs';
@@ -33,6 +34,7 @@ export const dataSets = {
   'shop-mutations': { ...program('../shop.mjs', 'journal', 'first'), write: writeMutations, signal: 'SIGKILL' },
   'shop-guessed': { ...program('../shop.mjs', 'lines'), write: writeGuess, signal: 'SIGKILL' },
   ...ofEachKind('hotel', ['journal', 'lines', 'moved', 'blank'], writeHotel),
+  ...ofEachKind('ledger', ['small', 'group', 'disk'], writeIds),
   ...ofEachKind('motel', ['journal', 'lines', 'renamed'], writeMotel),
   ...ofEachKind('queue', ['commands', 'mutations'], writeQueue),
   ...ofEachKind('own-protocol', ['solo', 'trio'], writeOwnProtocol),

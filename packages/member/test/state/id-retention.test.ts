@@ -93,8 +93,8 @@ describe.each(states)('with %s', (_name, state) => {
     await expect(openOlder(cluster, 'c')).rejects.toThrow(/^E_VERSION: .*the retention of ids.*Upgrade c/u);
   });
 
-  test('a full share refuses only new ids, until older ones expire', async () => {
-    const cluster = new Cluster({ state: { ...state, usesTime: false }, core: slow() });
+  test('a full share refuses only new ids, before they are logged', async () => {
+    const cluster = new Cluster({ state });
     cluster.memory = memoryFor(2000);
     await cluster.start();
     const [leader, follower] = await cluster.roles();
@@ -104,9 +104,18 @@ describe.each(states)('with %s', (_name, state) => {
       await expect(call(cluster, at, 'new')).rejects.toMatchObject({ ...full, message: expect.stringContaining('for 2000,') });
     expect(cluster.get(leader).status().applied).toBe(applied);
     expect([await call(cluster, follower, '0'), await call(cluster, follower)]).toEqual([1, 2001]);
-    await cluster.world.advance(hourMs);
-    expect(await call(cluster, follower, 'new')).toBe(2002);
   });
+});
+
+test('the refusals end when ids expire, although nothing else is written', async () => {
+  const cluster = new Cluster({ state: { ...counter, usesTime: false }, core: slow() }, ['a']);
+  cluster.memory = memoryFor(2000);
+  await cluster.start();
+  expect(await fill(cluster, 'a', 2001)).toBe(2000);
+  await cluster.world.advance(hourMs - 1000);
+  await expect(call(cluster, 'a', 'new')).rejects.toMatchObject(full);
+  await cluster.world.advance(1000);
+  expect(await call(cluster, 'a', 'new')).toBe(2001);
 });
 
 test('the smallest member limits the ids, until it is restarted with more memory', async () => {
