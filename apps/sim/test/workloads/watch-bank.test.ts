@@ -6,6 +6,7 @@ import { watchBank } from '../../src/workloads/mutations/program/watch-bank.ts';
 test.each([
   ['payments in order', ['pay 1', 'pay 2'], undefined],
   ['a gap that a snapshot explains', ['pay 1', 'restore 5', 'pay 6'], undefined],
+  ['a snapshot that is not reported', ['pay 1', 'skip 5', 'pay 6'], 'announced revision 6 after 1'],
   ['a missing event', ['pay 1', 'pay 3'], 'announced revision 3 after 1'],
   ['an event that is repeated after a snapshot', ['pay 1', 'restore 1', 'pay 1'], 'announced revision 1 after 1'],
   ['a silent change', ['pay 1', 'change 2'], 'went from revision 1 to 2 without waking its watchers'],
@@ -21,7 +22,7 @@ test.each([
     scene: { world: { ledger: { violate } } },
     record: { id: 1 },
     host: { at, monotonicMs: () => 0 },
-    replica: { hooks: { observe, servePolls: () => false }, parts: { member: { userTime } } },
+    replica: { hooks: { observe, confirm: () => undefined, servePolls: () => false }, parts: { member: { userTime } } },
     machine: { state: () => bank },
     count: () => undefined,
   } as never);
@@ -34,7 +35,8 @@ test.each([
       observer.applied(events, stamp, false);
       for (const listener of observer.listeners ?? []) listener(events, stamp);
     }
-    if (what === 'restore') observer.restored(i + 1, false);
+    if (what === 'restore' || what === 'skip') observer.restored(i + 1, false);
+    if (what === 'restore') for (const { onGap } of observer.listeners ?? []) onGap?.(new Error('a gap') as never);
     at.mock.lastCall?.[1]();
   }
   expect(violate.mock.calls).toEqual(problem === undefined ? [] : [['true-watches', `member 1 ${problem}`]]);

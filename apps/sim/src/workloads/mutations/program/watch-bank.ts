@@ -12,16 +12,17 @@ export function watchBank({ scene, record, host, replica, machine, count }: Bank
   const { changes } = observeReplica(replica, machine, host);
   const violate = (text: string): void => scene.world.ledger.violate('true-watches', `member ${record.id} ${text}`);
   let heard: number | undefined;
-  const onGap = (): void => {
-    heard = undefined;
-    count('watcher told of a gap');
-  };
+  let isAfterGap = false;
+  const onGap = (): void => void (isAfterGap = true);
   changes.subscribe((events) => {
     for (const { revision } of events as readonly Partial<PaidEvent>[]) {
       if (revision === undefined) continue;
       const previous = revision - (machine.state().upgradedAt === revision - 1 ? 2 : 1);
-      if (heard !== undefined && heard !== previous) violate(`announced revision ${revision} after ${heard}`);
-      heard = revision;
+      if (heard !== undefined && heard !== previous) {
+        if (heard < previous && isAfterGap) count('watcher told of a gap');
+        else violate(`announced revision ${revision} after ${heard}`);
+      }
+      [heard, isAfterGap] = [revision, false];
     }
   }, onGap);
   let seen = { wakes: changes.revision, revision: machine.state().revision };
