@@ -11,7 +11,7 @@ import type { Closable } from './disposal.ts';
 import type { Execute } from './state/execute.ts';
 import { decodeReply, encodeCommand, wholeState } from './state/plain-machine.ts';
 import { NewObjects } from './state/mutations/draft/new-objects.ts';
-import { unstatedVersions } from './state/shape/stated-versions.ts';
+import { unstatedVersions } from './state/shape/unstated-versions.ts';
 import { parseWhole } from './state/shape/whole-reads.ts';
 import type { StateDefinition } from './state/state-definition.ts';
 import { TimeSlices } from './changes/time-slices.ts';

@@ -17,7 +17,7 @@ import { announcedRules, preferenceProblems } from '@quorate/replica/internal';
 import { selfRepairRule } from '../repair/repair-options.ts';
 import type { SelfRepairOptions } from '../repair/repair-options.ts';
 import { plainProblem } from '../state/plain-data.ts';
-import { unstatedVersions } from '../state/shape/stated-versions.ts';
+import { unstatedVersions } from '../state/shape/unstated-versions.ts';
 import type { StateDefinition } from '../state/state-definition.ts';
 import { reportIgnoredOptions } from './ignored-options.ts';
 import { queryProblems } from '../queries/plain-reads.ts';

@@ -2,8 +2,7 @@ import { argumentError } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import { checkOptionNames } from '@quorate/interface/internal';
 import { typeOf, unknownType, withCommandTypes } from './deploys/command-checks.ts';
-import type { Definition } from './shape/program-initial.ts';
-import { unstatedVersions } from './shape/stated-versions.ts';
+import { unstatedVersions } from './shape/unstated-versions.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 import { queryProblems } from '../queries/plain-reads.ts';
 import type { Queries, WithOptionalTime } from '../queries/query-types.ts';
@@ -106,7 +105,7 @@ export function defineState<State extends object, H extends VersionedHandlers<St
     ...others
   } = definition as CommandsDefinition<State, H, Q & WithOptionalTime<Q>> & { readonly mutations?: H };
   const kind = mutations === undefined ? {} : { runsOnLeader: true };
-  const problem = queryProblems(definition.queries)[0] ?? unstatedVersions({ ...others, ...kind } as Partial<Definition>);
+  const problem = queryProblems(definition.queries)[0] ?? unstatedVersions({ ...others, ...kind });
   if (problem !== undefined) throw argumentError(`defineState: ${problem}.`);
   return {
     ...others,

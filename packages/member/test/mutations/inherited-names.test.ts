@@ -27,7 +27,7 @@ describe('in a mutation', () => {
     ['a new item', (s) => s.list.push({}) && s.list[1]],
     ['an item of a new list', (s) => ((s.a = [])[0] = { b: {} }).b],
     ['a copy', (s) => (s.map = { ...s.map })],
-    ['a replaced part of a new object', (s) => ((s.a = { b: null }).b = {}) && s.a.b],
+    ['a replaced part of a new object', (s) => Object.assign((s.a = { b: null }), { b: {} }) && s.a.b],
     ['a frozen new object', (s) => (s.a = Object.freeze({ b: Object.freeze({}) })) && s.a.b],
   ])('%s inherits no name', (_, reach) => {
     mutated((state) => expect(found(reach(state))).toEqual([]));
@@ -48,11 +48,11 @@ describe('in a mutation', () => {
     const constant = { inner: {}, list: [] as object[] };
     const mutate = (s): never => {
       s.list.push(constant);
-      expect([s.list.indexOf(constant), s.list[1].list instanceof Array, `${s.map} ${s.list[1]}`]).toEqual([
-        1,
-        true,
-        '[object Object] [object Object]',
-      ]);
+      expect([
+        s.list.indexOf(constant),
+        Object.prototype.isPrototypeOf.call(Array.prototype, s.list[1].list),
+        `${s.map} ${s.list[1]}`,
+      ]).toEqual([1, true, '[object Object] [object Object]']);
       expect(structuredClone(constant)).toStrictEqual({ inner: {}, list: [] });
       throw new Error('refused');
     };

@@ -68,3 +68,13 @@ test('the refusal survives a snapshot and a restart', async () => {
   await expect(ask(cluster, 'a', 'limit')).rejects.toMatchObject(refusal);
   await expect(cluster.send('a', { type: 'limit' })).rejects.toMatchObject(refusal);
 });
+
+test('a field that commands have removed after a rollback is lost too', async () => {
+  const first = { name: 'shop', initial: { total: 0, today: { spent: 0 } } };
+  const [commands, moved] = [defineState({ ...first, commands: functions }), defineState({ ...first, mutations: functions })];
+  const cluster = await started(commands, raft, ['a']);
+  for (const state of [moved, newer(), commands]) await cluster.deploy(state);
+  await cluster.send('a', { type: 'set', path: 'today', value: { spent: 0 } });
+  for (const state of [moved, newer()]) await cluster.deploy(state);
+  await expect(cluster.send('a', { type: 'limit' })).rejects.toMatchObject(refusal);
+});

@@ -21,10 +21,9 @@ export const functions = {
 
 /** The functions take their paths from the commands, so they fit every version. */
 const versions = { minVersion: 1, initialVersion: 1 };
-const queries = { all: (state) => state, at: (state, { path }) => parentOf(state, path)[keyOf(path)] };
 
 export const shop = (initial: object, more: object = {}) =>
-  defineState({ name: 'shop', initial, mutations: functions, queries, ...versions, ...more });
+  defineState({ name: 'shop', initial, mutations: functions, queries: { all: (state) => state }, ...versions, ...more });
 export const add = { type: 'add' };
 /** With this field, the state machine's name has only a checksum of the initial state. */
 export const long = { text: 'x'.repeat(100) };

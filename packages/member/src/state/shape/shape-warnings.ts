@@ -27,7 +27,8 @@ function otherKind({ definition, changed: [first] }: Situation): string | undefi
 export function otherKindText(name: string, [path, own, stored]: ChangedKind): string {
   return (
     `${pathText(path)} of ${name} is ${kindOf(own)} in initial, but ${kindOf(stored)} in the data, which an edit never changes. ` +
-    'Raise version, set minVersion and initialVersion to that version, and convert the value in upgrade.'
+    'Raise version, set minVersion and initialVersion to that version, and convert the value in upgrade. ' +
+    'If the field may hold both kinds, give it null in initial.'
   );
 }
 

@@ -187,10 +187,21 @@ export class StateShape implements Shape {
   beforeCommand(index: number): void {
     if (this.#new.length > 0 && this.#isDue) throw this.#refusal(`entry ${index} is a command from before the move to mutations`);
     this.#deleted = undefined;
+    if (this.#cached.isSettled !== true && this.#definition.runsOnLeader !== true) this.#markUnattended();
     const { name, minVersion = 1 } = this.#definition;
     if (this.#current.version >= minVersion) return;
     const text = `entry ${index} is a command for version ${this.#current.version} of ${name}, which is below minVersion. Finish the move to mutations in a deploy with minVersion: 1.`;
     throw this.context?.versionError(text) ?? new Error(text);
+  }
+
+  /** After a rollback to commands, no patch marks the fields that this program lacks, so each member does. */
+  #markUnattended(): void {
+    if (this.#hasHeard || this.isSelfContained) {
+      const own = this.#program.fieldsAt(this.version);
+      const next = nextKnownFields({ ...this.#known, state: this.#current.state, own, deleted: undefined }, []);
+      if (next !== undefined) this.#record(next);
+    }
+    this.#cached.isSettled = true;
   }
 
   /** Called before each patch, with the known fields if it has any. */
