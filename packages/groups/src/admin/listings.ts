@@ -108,6 +108,8 @@ function nodesOf(context: ControlContext, seen: Observations): NodeInfo[] {
   return infos.toSorted(byName);
 }
 
+const allWrong: HealthReport = { health: 'no-quorum', reason: 'no replica takes calls until imposeState has chosen a state.' };
+
 function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
   const { directory, options } = context;
   const nodes = placerNodes(directory.nodes, (node) => (isUp(context, node) || seen.isReached(node) ? 'up' : 'down'));
@@ -132,6 +134,7 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
       const [cause, where] = [seen.stuckBy(node, member), known.get(node)?.name];
       if (stalled.includes(node)) return `the disk of ${where} has stalled`;
       if (cause === undefined) return [];
+      if (cause === 'state') return `its state on ${where} is wrong`;
       return cause === 'disk' ? `the disk of ${where} is nearly full` : `its snapshots fail on ${where}`;
     });
     for (const ends of cuts)
@@ -142,6 +145,7 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
             .toSorted()
             .join(' and ')} cannot reach each other`,
         );
+    const isAllWrong = risks.length > 0 && record.replicas.every(({ node, member }) => seen.stuckBy(node, member) === 'state');
     return {
       name,
       machine,
@@ -149,7 +153,7 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
       placement: { ...placement, ...(placement.regions && { regions: [...placement.regions] }) },
       replicas,
       ...(leader !== undefined && { leader }),
-      ...withRisks(judge(group), risks),
+      ...withRisks(isAllWrong ? allWrong : judge(group), risks),
       isPinned: record.isPinned === true,
     };
   });

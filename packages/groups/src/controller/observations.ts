@@ -9,7 +9,7 @@ import type { Report } from './reporter.ts';
 interface NodeState {
   readonly leaders: Map<MemberId, number>;
   readonly failed: Set<MemberId>;
-  readonly stuck: ReadonlyMap<MemberId, 'disk' | 'snapshot'>;
+  readonly stuck: ReadonlyMap<MemberId, 'disk' | 'snapshot' | 'state'>;
   reachable: readonly NodeId[];
   awake?: ReadonlySet<MemberId> | undefined;
   successors?: ReadonlyMap<MemberId, readonly NodeId[]>;
@@ -66,7 +66,7 @@ export class Observations {
   }
 
   /** Returns why a replica could not discard entries at its node's last full report. */
-  stuckBy(node: NodeId, member: MemberId): 'disk' | 'snapshot' | undefined {
+  stuckBy(node: NodeId, member: MemberId): 'disk' | 'snapshot' | 'state' | undefined {
     return this.states.get(node)?.stuck.get(member);
   }
 

@@ -17,7 +17,7 @@ export interface Report extends SlownessReport {
   /** The replicas that neither lead nor have failed. A full report omits them. */
   readonly others: readonly MemberId[];
   /** The replicas that cannot discard entries, with the cause. Only a full report has them, and only if there are any. */
-  readonly stuck?: readonly (readonly [MemberId, 'disk' | 'snapshot'])[];
+  readonly stuck?: readonly (readonly [MemberId, 'disk' | 'snapshot' | 'state'])[];
   /** All nodes that the sender is connected to. */
   readonly reachable: readonly NodeId[];
   /** Present in the last report of a node that is shutting down, which must not be given its leaderships back. */
@@ -41,6 +41,7 @@ export function reportOf(context: ControlContext, changed?: Iterable<HostedRepli
 }
 
 function stuckEntry({ member, replica, state }: HostedReplica): NonNullable<Report['stuck']> {
+  if (state === 'running' && replica?.hooks?.stateProblem?.() !== undefined) return [[member, 'state']];
   const disk = state === 'running' ? replica?.hooks?.disk : undefined;
   disk?.update();
   if (disk?.isFull === true) return [[member, 'disk']];

@@ -25,6 +25,9 @@ test.each(protocols)(
     await cluster.advance(30_000);
     expect(turns()).toEqual(before);
 
+    expect(await cluster.run(nodes[0].listGroups())).toMatchObject([
+      { health: 'no-quorum', reason: expect.stringContaining('imposeState') },
+    ]);
     const follower = replicas.findIndex(({ isLeader }) => !isLeader);
     const kept = (await totals())[follower];
     await cluster.run(nodes[follower].imposeState('a'));
@@ -34,3 +37,24 @@ test.each(protocols)(
     await expect(nodes[0].imposeState('b')).rejects.toMatchObject({ code: 'E_NO_GROUP' });
   },
 );
+
+test.each(protocols)('%s: a wrong replica neither leads nor answers, and its node asks the others', async (_name, core) => {
+  const cluster = await TestCluster.start({ core });
+  const kind = { machine: 'counter' } as const;
+  await cluster.run((await cluster.run(cluster.node('n1').createGroup('a', kind))).execute(1));
+  await cluster.advance(5000);
+  const [name] = cluster.holders('a', 'leader');
+  const [wrong] = cluster.get(name).context.replicas.all();
+  wrong.machine.state().total = 100;
+  const group = cluster.node(name).group('a', kind);
+  await cluster.run(group.execute(1));
+  await cluster.advance(5000);
+  const { leaderChanges } = wrong.replica.status().counters;
+  const read = (consistency) => cluster.run(group.read(({ total }) => total, { consistency }));
+  expect([await cluster.run(group.execute(1)), await read('linearizable'), await read('local')]).toEqual([3, 3, 102]);
+  expect(await cluster.run(cluster.node(name).listGroups())).toMatchObject([
+    { health: 'at-risk', reason: `its state on ${name} is wrong.` },
+  ]);
+  await cluster.advance(60_000);
+  expect([wrong.isLeader, wrong.state, wrong.replica.status().counters.leaderChanges]).toEqual([false, 'running', leaderChanges]);
+});

@@ -6,6 +6,9 @@ import { must } from './write-steps.mjs';
 /** What the leader logs for a client's late call: a filler in envelope 3, or a patch with the refusal. */
 const droppedCall = { commands: [3, 2, 0, 0, 1, 0, 0, 0], mutations: 'E_TIMEOUT' };
 
+/** The beginning of the hash in format 2 of the hard state's line. */
+const storedHash = '"checked":{"expected"';
+
 /** Overloads queue.mjs until it has dropped calls, before a snapshot and after it. */
 export async function writeQueue(kind, url) {
   const outcomes = [];
@@ -19,7 +22,10 @@ export async function writeQueue(kind, url) {
   };
   await overload();
   await must(url, '/snapshot');
+  const hashes = countInJournal(storedHash);
   await overload();
+  // Opening the data then compares the replay with that hash.
+  if (kind === 'commands') await until('the journal has a hash after the snapshot', () => countInJournal(storedHash) > hashes);
 
   const { reply: done } = await must(url, '/health');
   for (const [number, outcome] of outcomes)
