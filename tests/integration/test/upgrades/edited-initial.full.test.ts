@@ -41,8 +41,5 @@ test.skipIf(lacksRelease(release))('the initial of the data of Preview 6 may be 
       await run(openMember, name, first);
     }
     expect(await run(openMember, name, edited, 'add')).toEqual({ note, users: { guest: 0, ann: 1 } });
-    expect(await run(old.openMember, name, first)).toEqual({ note, users: { guest: 0, ann: 1 } });
   }
-  await run(openMember, 'new', { users: { admin: 1 } }, 'add');
-  expect(await run(old.openMember, 'new', { users: { admin: 1 } }, 'drop')).toEqual({ users: { ann: 1 } });
 });

@@ -15,7 +15,7 @@ const seats = {
 };
 const patient = { timeoutMs: 30_000 };
 
-/** Replays a release's journal whose result depends on the rule for `undefined`, and lets that release open the data again. */
+/** Replays a release's journal whose result depends on the rule for `undefined`, and lets that release refuse the data afterwards. */
 export async function replayByItsRules(releaseRoot: string): Promise<void> {
   const old = (await import(pathToFileURL(join(releaseRoot, 'packages/server/dist/index.js')).href)) as {
     openMember: typeof openMember;
@@ -42,5 +42,7 @@ export async function replayByItsRules(releaseRoot: string): Promise<void> {
   else expect(await run(openMember, {}, 'b')).toEqual({});
   if (hasKept) expect(await run(openMember, { undefinedInOldEntries: 'keep' })).toEqual(written);
   expect(await run(openMember, {}, 'c')).toEqual(written);
-  expect(await run(old.openMember, {})).toEqual(written);
+  // The journal now has hashes of the state. The first releases with a plain state take what they cannot read for damage.
+  await expect(run(old.openMember, {})).rejects.toThrow(/^E_(?:VERSION|SNAP_DAMAGED)/u);
+  expect(await run(openMember, {})).toEqual(written);
 }

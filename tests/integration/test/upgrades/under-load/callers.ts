@@ -57,6 +57,12 @@ export class Writes {
     assert.deepEqual(await Promise.all([...this.#replies.keys()].map((key) => write(key))), [...this.#replies.values()]);
   }
 
+  /** Sends another command under the oldest and the newest id, which the two releases have stored, and expects its refusal. */
+  async misuseIds(writeAnother: (id: string) => Promise<number>): Promise<void> {
+    const ids = [...this.#replies.keys()];
+    for (const id of [ids[0], ids.at(-1)]) await assert.rejects(writeAnother(id ?? ''), { code: 'E_ID_USED' });
+  }
+
   /** Expects that each acknowledged write counts once, one with an unknown outcome at most once, and no other at all. */
   expectCounts(counts: Readonly<Record<string, number>>): void {
     const counted = [...this.#outcomes].filter(

@@ -58,6 +58,7 @@ export async function upgradeMembersUnderLoad(releaseRoot: string, core: Protoco
   });
   const expectEachWriteOnce = async (): Promise<void> => {
     for (const write of [atMember, atClient]) await writes.repeatAll(write);
+    await writes.misuseIds((id) => cluster.any().execute(add('another'), underId(id)));
     for (const member of cluster.all()) writes.expectCounts(await member.read(countsOf, patient));
     await cluster.expectHealthy();
   };
@@ -100,6 +101,7 @@ export async function upgradeNodesUnderLoad(releaseRoot: string, core: Protocol)
   };
   const expectEachWriteOnce = async (): Promise<void> => {
     await inGroup.repeatAll(atGroup);
+    await inGroup.misuseIds((id) => groupAt(cluster.any()).execute(add('another'), underId(id)));
     for (const node of cluster.all()) {
       inGroup.expectCounts(await groupAt(node).read(countsOf, patient));
       alone.expectCounts(await countsAt(node, 'middle/'));
