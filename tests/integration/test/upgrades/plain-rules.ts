@@ -42,7 +42,7 @@ export async function replayByItsRules(releaseRoot: string): Promise<void> {
   else expect(await run(openMember, {}, 'b')).toEqual({});
   if (hasKept) expect(await run(openMember, { undefinedInOldEntries: 'keep' })).toEqual(written);
   expect(await run(openMember, {}, 'c')).toEqual(written);
-  // The journal now has hashes of the state. The first releases with a plain state take what they cannot read for damage.
-  await expect(run(old.openMember, {})).rejects.toThrow(/^E_(?:VERSION|SNAP_DAMAGED)/u);
+  // The journal now has hashes of the state. Previews 3 and 4 take what they cannot read for damage.
+  await expect(run(old.openMember, {})).rejects.toThrow(/^E_(?:VERSION|DATA_DAMAGED)/u);
   expect(await run(openMember, {})).toEqual(written);
 }
