@@ -185,8 +185,9 @@ test("a client that outlives a second restore of one file does not write in anot
   const { member } = await restored(first.url);
   const late = connected();
   for (const text of ['late 1', 'late 2']) await late.execute(encodeText(text), callOptions);
-  await early.execute(encodeText('early'), callOptions);
-  expect((await textsOf(member)).slice(2)).toEqual(['late 1', 'late 2', 'early']);
+  const refusal = { code: 'E_CLUSTER_ID', outcome: 'not-applied' };
+  await expect(early.execute(encodeText('early'), callOptions)).rejects.toMatchObject(refusal);
+  expect((await textsOf(member)).slice(2)).toEqual(['late 1', 'late 2']);
 });
 
 test("the manual's example moves a state to another protocol", async () => {
