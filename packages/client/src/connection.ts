@@ -276,7 +276,7 @@ export class Connection {
       );
     }
     const mismatch = this.#cluster.mismatch(hello);
-    if (mismatch !== undefined) return this.#refused(`E_CLUSTER_ID: ${this.endpoint} ${mismatch.text}`, mismatch.isFinal);
+    if (mismatch !== undefined) return this.#refused(`E_CLUSTER_ID: ${this.endpoint} ${mismatch}`, true);
     this.#cluster.met(hello);
     this.takesLogins = hello.takesLogins === true;
     this.takesIds = hello.takesClientIds === true;
@@ -341,7 +341,7 @@ export class Connection {
     if (!dialling || peer !== this.#position + 1 || this.#closed) return;
     this.#lastErrors.set(this.#position, text);
     this.isRedialling = false;
-    if (text.startsWith('E_CLUSTER_ID') && this.#refusal === undefined) this.#endpoints.refuse(this.#position, text);
+    if (text.startsWith('E_CLUSTER_ID')) this.#endpoints.refuse(this.#position, text);
     this.#dialFailed(this.#refusal ?? text);
   }
 

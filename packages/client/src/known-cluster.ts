@@ -1,11 +1,5 @@
 import type { Hello, MemberId } from '@quorate/interface';
 
-/** Why a member is refused. Unless `isFinal`, it may yet turn out to be a single member that has lost its data. */
-interface Mismatch {
-  readonly text: string;
-  readonly isFinal: boolean;
-}
-
 /**
  * Recognizes the cluster that a client has met. The cluster id is computed from the settings, so a cluster that starts again without its
  * data has the same one. Only its history differs.
@@ -20,17 +14,13 @@ export class KnownCluster {
     this.id = id;
   }
 
-  /** Returns undefined unless the hello comes from another cluster. */
-  mismatch({ clusterId, history, member, diskId }: Hello): Mismatch | undefined {
-    if (this.id !== '' && clusterId !== this.id) {
-      const text = `is in cluster ${clusterId}, not in ${this.id}. Correct the endpoints; after a restore, create a new client`;
-      return { text, isFinal: true };
-    }
+  /** Returns the reason if the hello comes from another cluster. */
+  mismatch({ clusterId, history, member, diskId }: Hello): string | undefined {
+    if (this.id !== '' && clusterId !== this.id)
+      return `is in cluster ${clusterId}, not in ${this.id}. Correct the endpoints; after a restore, create a new client`;
     const hasBoth = history !== undefined && this.history !== undefined;
     if (hasBoth ? history === this.history : diskId === (this.#disks.get(member) ?? diskId)) return undefined;
-    const text =
-      'has the settings of the cluster that this client knows, but not its data. Start the members with their data directories, or accept the loss, and create a new client';
-    return { text, isFinal: hasBoth || this.history === undefined };
+    return 'has the settings of the cluster that this client knows, but not its data. Start the members with their data directories, or accept the loss, and create a new client';
   }
 
   met({ clusterId, history, member, diskId }: Hello): void {
