@@ -1,14 +1,15 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
+import type { Hello } from '@quorate/interface';
 import { raft } from '@quorate/raft';
 import { describe, expect, test } from 'vitest';
 import { defineState } from '../../src/index.ts';
-import { Cluster, counter, protocols } from '../fixtures/cluster.ts';
+import { Cluster, type Counter, counter, type CounterMember, protocols } from '../fixtures/cluster.ts';
 
 const used = { code: 'E_ID_USED', outcome: 'not-applied', message: expect.stringContaining('already decided') };
 const full = { code: 'E_QUOTA', outcome: 'not-applied' };
 const hourMs = 3_600_000;
 const slow = () => raft({ heartbeatMs: 5000, electionTimeoutMs: 25_000 });
-const mutations = { add: (state, { add }) => (state.total += add) };
+const mutations = { add: (state: Counter, { add }: { add: number }) => (state.total += add) };
 const states = Object.entries({
   commands: counter,
   mutations: defineState({ name: 'counter', initial: counter.initial, mutations }),
@@ -17,7 +18,7 @@ const one = { type: 'add', add: 1, note: { x: 1, y: 2 } };
 const reordered = { note: { y: 2, x: 1 }, add: 1, type: 'add' };
 const other = { ...one, add: 5 };
 
-const call = (cluster: Cluster, at: string | object, id?: string, command: object = one) =>
+const call = (cluster: Cluster, at: string | Pick<CounterMember, 'execute'>, id?: string, command: object = one) =>
   cluster.world.run((typeof at === 'string' ? cluster.get(at) : at).execute(command, id === undefined ? {} : { id }));
 
 /** Memory whose share for ids has room for so many. */
@@ -30,7 +31,7 @@ function memoryFor(ids: number) {
 async function fill(cluster: Cluster, name: string, count: number): Promise<number> {
   const calls = Array.from({ length: count }, (_, i) => cluster.get(name).execute(one, { id: `${i}`, timeoutMs: 100_000 }));
   const results = await cluster.world.run(Promise.allSettled(calls));
-  for (const { reason } of results) if (reason !== undefined) expect(reason).toMatchObject(full);
+  for (const result of results) if (result.status === 'rejected') expect(result.reason).toMatchObject(full);
   return results.filter(({ status }) => status === 'fulfilled').length;
 }
 
@@ -39,8 +40,8 @@ function openOlder(cluster: Cluster, name: string) {
   const transport = cluster.network.transport(`memory://${name}`);
   const start = transport.start.bind(transport);
   transport.start = (handlers, done) => {
-    const hello = runtimeCodec.decode(handlers.hello);
-    const features = { ...hello.features, own: hello.features.own & ~(1 << 17) };
+    const hello = runtimeCodec.decode(handlers.hello) as Hello;
+    const features = { known: [], own: (hello.features?.own ?? 0) & ~(1 << 17) };
     start({ ...handlers, hello: runtimeCodec.encode({ ...hello, features }) }, done);
   };
   return cluster.open(name, { transport });
@@ -165,7 +166,7 @@ test('a repetition is recognized although a guard adds something else to each at
   const check = (sent: Uint8Array) =>
     Buffer.from(JSON.stringify({ ...JSON.parse(Buffer.from(sent).toString()), at: ++attempts }));
   const cluster = await new Cluster({
-    clientGuard: () => ({ logIn: (_, done) => done(), identify: () => 'ann', check }),
+    clientGuard: () => ({ logIn: (_: object, done: () => void) => done(), identify: () => 'ann', check }),
   }).start();
   const client = cluster.connect(['a']);
   expect([await call(cluster, client, 'x'), await call(cluster, client, 'x'), attempts > 1]).toEqual([1, 1, true]);

@@ -6,11 +6,17 @@ import { raft } from '@quorate/raft';
 import { expect, onTestFinished, test } from 'vitest';
 import { durableNotes } from '../../../../tests/support/durable-notes.ts';
 import { defineState, inspectBackup, openMember, openNode, restoreBackup } from '../../src/index.ts';
+import type { MemberOf } from '../../src/index.ts';
 import { freePorts } from '../fixtures/member.ts';
 
-const counter = defineState({ name: 'counter', initial: { total: 0 }, mutations: { add: (state, { n }) => (state.total += n) } });
+const counter = defineState({
+  name: 'counter',
+  initial: { total: 0 },
+  mutations: { add: (state, { n }: { n: number }) => (state.total += n) },
+});
 const patient = { timeoutMs: 30_000 };
-const add = (target, id: string, n = 1) => target.execute({ type: 'add', n }, { id, ...patient });
+type Target = Pick<MemberOf<typeof counter>, 'execute'>;
+const add = (target: Target, id: string, n = 1) => target.execute({ type: 'add', n }, { id, ...patient });
 
 async function setUp() {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-ids-'));
@@ -24,7 +30,7 @@ async function setUp() {
   };
 }
 
-async function expectIds(restored, replies: readonly number[]): Promise<void> {
+async function expectIds(restored: Target, replies: readonly number[]): Promise<void> {
   expect([await add(restored, '0'), await add(restored, '199'), await add(restored, 'after the backup')]).toEqual([
     replies[0],
     replies[199],
@@ -52,7 +58,7 @@ test("a member's backup keeps its ids, and has the earlier format without any", 
 test("a group's backup keeps its ids", async () => {
   const { file, options } = await setUp();
   await using node = await openNode({ ...options('node'), machines: { counter } });
-  const kind = { machine: 'counter', placement: { replicas: 1 }, ...patient };
+  const kind = { machine: 'counter', placement: { replicas: 1 }, ...patient } as const;
   const group = await node.createGroup('old', kind);
   const replies = await Promise.all(Array.from({ length: 200 }, (_, i) => add(group, `${i}`)));
   await node.backupGroup('old', file('backup'), patient);
@@ -71,5 +77,5 @@ test('the backup of a state on disk keeps its ids', async () => {
   await restoreBackup(file('backup'), onDisk('new'));
   await using restored = await openMember(onDisk('new'));
   await restored.execute(encodeText('one'), { id: 'x', ...patient });
-  expect(decodeText(await restored.read(new Uint8Array(0), patient)).match(/one/gu)).toHaveLength(1);
+  expect(decodeText(await restored.read(new Uint8Array(0), patient))?.match(/one/gu)).toHaveLength(1);
 });
