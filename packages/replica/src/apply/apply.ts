@@ -414,13 +414,6 @@ export class Apply<M> {
     collector.result = undefined;
     this.interpreter.finish(result);
     const isReplayed = member.observer !== undefined && member.replay.isReplayed(stamp, sequence !== 0);
-    if (member.standing.problem !== undefined) {
-      // The events come from a wrong state. Subscribers hear of the gap once they can read the state again.
-      member.observer?.restored(stamp.index, isReplayed);
-      this.listeners.hasWithheld ||= !isReplayed;
-      return this.reply(result, stamp);
-    }
-    member.observer?.applied(events, stamp, isReplayed);
     if (this.listeners.begin(events, stamp, isReplayed) && !this.listeners.proceed(this.untilMs)) this.heldReply = result;
     else this.reply(result, stamp);
   }

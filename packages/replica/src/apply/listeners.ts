@@ -37,9 +37,17 @@ export class Listeners<M> {
     this.member = member;
   }
 
-  /** Returns true if anyone listens to this command, so that `proceed` must be called. */
+  /** Tells the observer of a command. Returns true if anyone listens to it, so that `proceed` must be called. */
   begin(events: readonly object[] | undefined, stamp: Stamp, isReplayed: boolean): boolean {
-    const ofCommands = isReplayed ? undefined : this.member.observer?.listeners;
+    const { observer, standing } = this.member;
+    if (standing.problem !== undefined) {
+      // The events come from a wrong state. Subscribers hear of the gap once they can read the state again.
+      observer?.restored(stamp.index, isReplayed);
+      this.hasWithheld ||= !isReplayed;
+      return false;
+    }
+    observer?.applied(events, stamp, isReplayed);
+    const ofCommands = isReplayed ? undefined : observer?.listeners;
     const ofEvents = events === undefined ? undefined : this.ofEvents;
     if ((ofCommands?.size ?? 0) + (ofEvents?.size ?? 0) === 0) return false;
     this.due = [...(ofCommands ?? []), ...(ofEvents ?? [])];
