@@ -127,7 +127,8 @@ export function raft(options: Partial<RaftOptions> = {}): CoreKind<RaftMessage> 
       outOfOrderChoice: false,
       quorumReads: false,
       reconfigure: true,
-      electsThroughPartialLinks: true,
+      // Otherwise two members that share only a follower depose each other for ever (thesis §4.2.3).
+      electsThroughPartialLinks: resolved.voteStickiness,
       changesAtOnce: false,
     },
     electionTimeoutMs: resolved.electionTimeoutMs,

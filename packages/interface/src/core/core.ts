@@ -74,8 +74,8 @@ export interface CoreAbilities {
   /** True if the core supports membership changes through the `reconfigure` input. */
   readonly reconfigure: boolean;
   /**
-   * True if a member can be elected as long as it reaches a quorum itself. False if the members of the quorum must also reach
-   * each other, as in ZAB.
+   * True if a member can be elected, and goes on leading, as long as it reaches a quorum itself. False if the members of the quorum
+   * must also reach each other, as in ZAB.
    */
   readonly electsThroughPartialLinks: boolean;
   /**
