@@ -79,7 +79,7 @@ describe.each([
   test('has a replica that differs replaced, and its node asks the others meanwhile', async () => {
     const { cluster, balances, replicas, deploy } = await paid();
     const [before] = replicas('n3');
-    await cluster.crash('n3');
+    cluster.crash('n3');
     await cluster.restart('n3', withFee(1));
     expect(await balances()).toEqual([30, 30, 30]);
     await cluster.advance(20_000);

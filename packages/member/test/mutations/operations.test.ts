@@ -47,7 +47,7 @@ it.each(['a', 'c'])('the leader a runs mutations on the state that %s has impose
   await cluster.send('a', { type: 'add' });
   await cluster.lead('a');
   await cluster.advance(1000);
-  cluster.liveStates.get(source)().owner = source;
+  cluster.liveState(source)['owner'] = source;
   const stop = cluster.load('b', () => ({ type: 'add' }));
   await cluster.world.run(cluster.get(source).imposeState());
   const count = 1 + (await stop());

@@ -15,7 +15,7 @@ async function diverged(core, keys: Record<string, string>, options = {}) {
   await cluster.lead('a');
   await cluster.advance(5000);
   for (const [name, key] of Object.entries(keys)) {
-    cluster.liveStates.get(name)().orders[key] = {};
+    cluster.liveState(name).orders[key] = {};
     await cluster.world.run(cluster.get(name).snapshot());
   }
   return cluster;

@@ -5,7 +5,7 @@ import { type Add, Cluster, counter, type Counter, protocols } from '../fixtures
 
 const doubling = { ...counter, apply: (state: Counter, { add = 0 }: Add) => (state.total += 2 * add) };
 const sidesOf = ({ members }: Cluster) => [...members.values()].map((member) => member.status().divergence?.sides);
-const totalsOf = ({ members, world }: Cluster, consistency = 'linearizable') =>
+const totalsOf = ({ members, world }: Cluster, consistency: 'linearizable' | 'local' = 'linearizable') =>
   world.run(Promise.all([...members.values()].map((member) => member.read(({ total }) => total, { consistency }))));
 const thrice = <T>(value: T): T[] => [value, value, value];
 
@@ -14,7 +14,7 @@ async function diverged(options: object = {}): Promise<Cluster> {
   const cluster = await new Cluster(options).start();
   await cluster.execute('c', { add: 5 });
   await cluster.world.advance(5000);
-  cluster.liveStates.get('c')().total = 10;
+  cluster.liveState('c')['total'] = 10;
   await cluster.world.run(cluster.get('c').snapshot());
   cluster.crash('c');
   await cluster.open('c');

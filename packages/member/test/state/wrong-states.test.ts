@@ -15,7 +15,7 @@ async function started(options: object = {}, names = ['a', 'b', 'c']): Promise<D
 
 /** Damages states, and lets the next comparison find that. */
 async function damage(cluster: Deployed, totals: Record<string, number>): Promise<void> {
-  for (const [name, total] of Object.entries(totals)) cluster.liveStates.get(name)().total = total;
+  for (const [name, total] of Object.entries(totals)) cluster.liveState(name).total = total;
   await cluster.execute('a', { other: 1 });
   await cluster.advance(3000);
 }
@@ -28,7 +28,7 @@ function totals(cluster: Deployed, consistency = 'linearizable') {
 
 async function crashInto(cluster: Deployed, state: object, names: string): Promise<void> {
   for (const name of names) cluster.crash(name);
-  await cluster.world.run(Promise.all([...names].map((name) => cluster.opening(name, { state }))));
+  await cluster.world.run(Promise.all(names.split('').map((name) => cluster.opening(name, { state }))));
 }
 
 const refused = 'E_NOT_READY';
@@ -111,7 +111,7 @@ describe.each(protocols)('over %s', (_, core) => {
 test('a missing hash stops nobody, and three that differ stop all', async () => {
   const cluster = await started();
   cluster.isolate('c');
-  cluster.liveStates.get('c')().total = 8;
+  cluster.liveState('c').total = 8;
   await damage(cluster, { b: 7 });
   await cluster.advance(8000);
   expect(await cluster.send('b', {})).toBe(7);
@@ -185,7 +185,7 @@ test.each(['imposeState', 'agreement'])(
 
 test('a wrong member does not answer the repetition of a command from its own replies', async () => {
   const cluster = await started();
-  cluster.liveStates.get('c')().total = 9;
+  cluster.liveState('c').total = 9;
   const pay = (name: string) => cluster.world.run(cluster.get(name).execute({ add: 1 }, { id: 'once' }));
   expect(await pay('a')).toBe(6);
   await cluster.advance(3000);
