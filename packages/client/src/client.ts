@@ -7,7 +7,13 @@ import {
   checkReadLevel,
 } from '@quorate/interface';
 import type { ReadChoice, ReadLevel } from '@quorate/interface';
-import { checkCommandId, checkOptionNames, executeOptionNames, readOptionNames } from '@quorate/interface/internal';
+import {
+  checkCommandId,
+  checkListenerOptionNames,
+  checkOptionNames,
+  executeOptionNames,
+  readOptionNames,
+} from '@quorate/interface/internal';
 import { NativeClient } from './native-client.ts';
 import type { ClientStatus } from './client-status.ts';
 import type { Done, Operation } from './operation.ts';
@@ -126,7 +132,10 @@ export function createClient(options: ClientOptions): Client {
       machine.submit(request, options, { deadlineMs: options.deadlineMs, done });
     },
     status: () => machine.status(),
-    close: () => new Promise((resolve) => machine.close(resolve)),
+    close(...given: readonly unknown[]) {
+      checkListenerOptionNames('close', given[0], []);
+      return new Promise((resolve) => machine.close(resolve));
+    },
   };
 }
 

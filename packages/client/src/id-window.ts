@@ -72,6 +72,8 @@ export class IdWindow {
     this.#sent.delete(number);
     operation.outstanding = false;
     operation.maybeApplied ||= unknown || !this.#deliversOnce;
+    // Another command has the id, so no earlier attempt has had an effect either.
+    if (code === 'E_ID_USED' && !unknown) operation.maybeApplied = false;
     if (code !== undefined && isRetryable(code) && !isLate) return sentOnce;
     if (code === undefined) this.#callbacks.succeed(operation, result);
     else this.#callbacks.fail(operation, { code, text: text ?? refusalText(code), leader }, outcomeNow(operation));

@@ -49,6 +49,8 @@ export class NativeClient {
   #fatal: Reason | undefined;
   #linksLost = 0;
   #sessionsOpened = 0;
+  /** True if the last reply said that the member is not ready. */
+  #wasNotReady = false;
   #sessionUsedMs = 0;
   /** The time of the first sign of progress since the last reply. */
   #movingSinceMs: number | undefined;
@@ -271,10 +273,12 @@ export class NativeClient {
   #opened(message: SessionOpened): void {
     if (message.request !== this.#opening) return;
     this.#opening = 0;
+    this.#wasNotReady = message.code === 'E_NOT_READY';
     this.#commandProgress.began();
     if (message.session === 0) {
       this.#commandProgress.backoff.refused();
-      if (failoverCodes.has(message.code ?? '')) this.#connection.turnedAway();
+      // No command waits at this member yet, so leaving costs nothing, and one whose state is wrong would refuse for ever.
+      if (this.#wasNotReady || failoverCodes.has(message.code ?? '')) this.#connection.turnedAway();
     } else {
       this.#session = message.session;
       this.#sessionsOpened++;
@@ -305,6 +309,7 @@ export class NativeClient {
       // Only a final reply counts as progress, because a member in a minority partition also responds quickly, with retryable
       // errors.
       progress.isRefused = code === 'E_NOT_READY' || code === 'E_UNAVAILABLE';
+      this.#wasNotReady = code === 'E_NOT_READY';
       if (retryable) continue;
       progress.progressed(sentOnce);
       this.#queries.saw(message.served?.applied);
@@ -386,6 +391,11 @@ export class NativeClient {
 
   #lateReason(): Reason {
     const { attempts, failures, isUp, isRedialling, endpoint } = this.#connection;
+    if (this.#wasNotReady && (isUp || isRedialling))
+      return reasonOf(
+        'E_TIMEOUT',
+        'no member took the call before the deadline. The last one was not ready, and its log says why.',
+      );
     if (isUp) return reasonOf('E_TIMEOUT', `no response before the deadline. The client is connected to ${endpoint}.`);
     if (isRedialling) return reasonOf('E_TIMEOUT', `no response before the deadline. The client is reconnecting to ${endpoint}.`);
     const latestFirst = [...failures].map((failure) => failure.join(': ')).toReversed();

@@ -125,9 +125,10 @@ function stateClientOf(
         : (changes.watchQuery(encodeQuery(selector, 'selector'), options) as never),
     events: (options) => changes.events(options),
     status: () => client.status(),
-    close: () => {
+    close: (...given: []) => {
+      const closed = client.close(...given);
       isClosed = true;
-      return client.close();
+      return closed;
     },
   } satisfies Omit<StateClient<unknown, unknown, unknown>, keyof Closable>);
 }

@@ -36,5 +36,5 @@ export function checkListenerOptionNames(of: string, given: unknown, known: read
 export function describeUnknown(name: string, known: readonly string[]): string {
   const lower = name.toLowerCase();
   const meant = nearest(name, known) ?? known.find((one) => lower.includes(one.toLowerCase()) || one.startsWith(name));
-  return `${name} (allowed: ${known.join(', ')})${meant === undefined ? '' : `, perhaps meant to be ${meant}`}`;
+  return `${name} (allowed: ${known.join(', ') || 'none'})${meant === undefined ? '' : `, perhaps meant to be ${meant}`}`;
 }
