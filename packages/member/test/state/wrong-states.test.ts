@@ -183,6 +183,45 @@ test.each(['imposeState', 'agreement'])(
   },
 );
 
+test('a new client leaves a wrong member, and says so if all refuse', async () => {
+  const cluster = await started();
+  await damage(cluster, { c: 9 });
+  expect(await cluster.world.run(cluster.connect(['c', 'b']).execute({ add: 1 }))).toBe(6);
+  const client = cluster.connect(['c']);
+  expect(() => client.close({ timeoutMs: 5 })).toThrow(/unknown option timeoutMs/u);
+  await expect(cluster.world.run(client.execute({ add: 1 }))).rejects.toMatchObject({ outcome: 'not-applied' });
+  await expect(cluster.world.run(client.read(({ total }) => total))).rejects.toThrow(/was not ready/u);
+});
+
+test('members that differ do not agree on a third state by replaying through a fix', async () => {
+  let draws = 0;
+  const cluster = await new Deployed({ state: { ...counter, apply: (state) => (state.total = ++draws) } }).start();
+  await cluster.execute('a', { add: 50 });
+  await cluster.advance(4000);
+  await cluster.close('a', 'b', 'c');
+  await cluster.start(() => ({ state: counter }));
+  await cluster.advance(5000);
+  expect([await totals(cluster), await totals(cluster, 'local')]).toEqual([times(3, refused), times(3, 50)]);
+});
+
+test('the earlier code ends a difference between two members', async () => {
+  const cluster = await started({}, ['a', 'b']);
+  await cluster.deploy(edited, ['b']);
+  await cluster.execute('a', { add: 1 });
+  await cluster.advance(3000);
+  await cluster.deploy(counter, ['b']);
+  expect(await totals(cluster)).toEqual([6, 6]);
+});
+
+test('a client learns that its command was not applied under a used id, although its first attempt was lost', async () => {
+  const cluster = await started();
+  const client = cluster.connect(['a', 'b', 'c']);
+  await cluster.world.run(client.execute({ add: 1 }, { id: 'once' }));
+  const call = client.execute({ add: 2 }, { id: 'once', timeoutMs: 20_000 });
+  cluster.crash('a');
+  await expect(cluster.world.run(call)).rejects.toMatchObject({ code: 'E_ID_USED', outcome: 'not-applied' });
+});
+
 test('a wrong member does not answer the repetition of a command from its own replies', async () => {
   const cluster = await started();
   cluster.liveState('c').total = 9;

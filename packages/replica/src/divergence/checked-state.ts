@@ -11,8 +11,8 @@ export type Verdict = 'differs' | 'unreproduced' | 'superseded';
 
 /** What a member stores of the checks of its state. It is no part of the replicated state. */
 export interface CheckedState {
-  /** A replay must reach this hash at this index. */
-  readonly expected?: { readonly index: Index; readonly hash: number } | undefined;
+  /** A replay must reach one of these hashes at this index. There are several only while no quorum agrees. */
+  readonly expected?: { readonly index: Index; readonly hashes: readonly number[] } | undefined;
   readonly verdict?: Verdict | undefined;
   /** The applied index when this record was written. */
   readonly index?: Index;

@@ -4,7 +4,7 @@ import { memberName } from '../membership/member-name.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
 
 export const differenceAdvice =
-  'Any of them may be right. Look for a changed or nondeterministic apply or upgrade, deploy the fix, and call imposeState on the member whose state is to be kept.';
+  'Any of them may be right. Look for a changed or nondeterministic apply or upgrade. Undo the change, or call imposeState on the member whose state is to be kept, and deploy the fix after that.';
 
 /** Remembers and reports the last comparison that found different states. */
 export class Difference<M> {

@@ -10,8 +10,8 @@ export interface Hashes {
 
 /** A member that is in neither list keeps the verdict that it had. */
 export interface Judgement {
-  /** The hash on which a quorum agrees, if there is one. */
-  readonly agreed?: number;
+  /** The hashes that may be the right one: that of a quorum, or else all that no discredited member has. */
+  readonly plausible: readonly number[];
   readonly right: readonly MemberId[];
   readonly wrong: readonly MemberId[];
 }
@@ -23,11 +23,16 @@ export function judge({ hashes, discredited }: Hashes, voters: readonly MemberId
   const agreed = [...hashes.values()].find((hash) => holders(hash).filter((id) => !discredited.includes(id)).length >= quorum);
   if (agreed !== undefined) {
     const right = members.filter((id) => hashes.get(id) === agreed);
-    return { agreed, right, wrong: members.filter((id) => !right.includes(id) && (hashes.has(id) || discredited.includes(id))) };
+    return {
+      plausible: [agreed],
+      right,
+      wrong: members.filter((id) => !right.includes(id) && (hashes.has(id) || discredited.includes(id))),
+    };
   }
-  const most = Math.max(0, ...[...hashes.values()].map((hash) => holders(hash).length));
-  if (most + holders(undefined).length < quorum) return { right: [], wrong: members };
   // A member that joins or catches up has no stored hash, and repeats the mistake of those that have noticed it.
   const refuted = new Set(discredited.flatMap((id) => hashes.get(id) ?? []));
-  return { right: [], wrong: members.filter((id) => discredited.includes(id) || refuted.has(hashes.get(id) ?? -1)) };
+  const plausible = [...new Set(hashes.values())].filter((hash) => !refuted.has(hash));
+  const most = Math.max(0, ...[...hashes.values()].map((hash) => holders(hash).length));
+  if (most + holders(undefined).length < quorum) return { plausible, right: [], wrong: members };
+  return { plausible, right: [], wrong: members.filter((id) => discredited.includes(id) || refuted.has(hashes.get(id) ?? -1)) };
 }

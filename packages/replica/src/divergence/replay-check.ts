@@ -14,7 +14,7 @@ export class ReplayCheck<M> {
     if (expected === undefined || expected.index <= parts.apply.applied || expected.index > commit) return;
     this.hasher = new StateHasher(parts);
     this.hasher.begin(expected.index, true, (hash) => {
-      this.isReproduced = hash === undefined ? undefined : hash === expected.hash;
+      this.isReproduced = hash === undefined ? undefined : expected.hashes.includes(hash);
       this.hasher = undefined;
     });
   }

@@ -5,9 +5,9 @@ import { type Hashes, judge } from './judge.ts';
 
 const causes: Readonly<Record<Verdict, string>> = {
   differs:
-    "the members' states differ, and no quorum agrees on its own. Ask another member. To end that, deploy the same deterministic code to all members, and call imposeState on the one whose state is to be kept.",
+    "the members' states differ, and no quorum shares this one's. Ask another member. To end that, undo the edit of the code, or call imposeState on the member or node whose state is to be kept, before any of them restarts.",
   unreproduced:
-    'replaying its log has not reproduced the state that it had before. Start it with the code that wrote the log, and close it in order before you change that code. Or call imposeState on the member whose state is to be kept.',
+    'replaying its log has not reproduced the state that it had before. Start it with the code that wrote the log, and close it in order before you change that code. Or call imposeState on the member or node whose state is to be kept.',
   superseded: "another member's state was imposed, which its state on disk cannot take. Replace it with a new member.",
 };
 
@@ -57,16 +57,15 @@ export class Verdicts<M> {
     const { self } = options;
     const { voters, members } = (this.config = roster.config);
     const ids = members.map(({ id }) => id).toSorted((a, b) => a - b);
-    const { agreed, right, wrong } = judge(compared, voters, ids);
+    const { plausible, right, wrong } = judge(compared, voters, ids);
     this.last = compared;
 
     let { verdict, expected } = this.checked;
     if (right.includes(self)) verdict = undefined;
     else if (wrong.includes(self)) verdict ??= 'differs';
-    // An outvoted member stores the quorum's hash, because that is the one which the earlier code reproduces.
-    const isUndisputed = verdict === undefined && new Set(compared.hashes.values()).size === 1;
-    const hash = agreed ?? (isUndisputed ? compared.hashes.get(self) : undefined);
-    if (index !== undefined && hash !== undefined && compared.hashes.has(self) && this.keepsHash) expected = { index, hash };
+    // The earlier code may lead this member to the state of another. No code may lead it to a state that nobody had.
+    const isTelling = plausible.length > 0 && compared.hashes.has(self) && (verdict === undefined || compared.hashes.size > 1);
+    if (index !== undefined && isTelling && this.keepsHash) expected = { index, hashes: plausible };
 
     const isWrong = (id: MemberId): boolean =>
       id === self ? verdict !== undefined : wrong.includes(id) || (standing.wrong.includes(id) && !right.includes(id));

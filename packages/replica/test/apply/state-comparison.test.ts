@@ -57,7 +57,7 @@ describe.each(kinds)('over %s', (_name, kind) => {
     write(4);
     cluster.world.until(() => cluster.nodes.every(({ replica }) => replica.status().differing.length === 2), 'the difference');
     expect(errorsOf(cluster.node(2))[0]).toMatch(/: n[12], n[12] have different states /u);
-    for (const { replica } of cluster.nodes) expect(replica.status().stateProblem).toContain('no quorum agrees');
+    for (const { replica } of cluster.nodes) expect(replica.status().stateProblem).toContain('no quorum shares');
   });
 
   test('no hashes are requested by default, and enabling comparison needs stateHash', () => {
