@@ -46,9 +46,13 @@ export function testUpgradeFrom(release: string): void {
       return built.remove;
     });
 
-    describe.runIf(release === newestRelease).each(protocols)('under load, with %s', (protocol) => {
-      test('embedded members with commands and ids apply each write once', () => upgradeMembersUnderLoad(built.root, protocol));
-      test('nodes with a group and a space apply each write once', () => upgradeNodesUnderLoad(built.root, protocol));
+    describe.runIf(release === newestRelease)('under load', () => {
+      test.each(['raft', 'multi-paxos', 'zab'] as const)(
+        'members with commands and ids apply each write once, with %s',
+        (protocol) => upgradeMembersUnderLoad(built.root, protocol),
+      );
+      // The table service covers mixed nodes on every protocol.
+      test('nodes with a group and a space apply each write once', () => upgradeNodesUnderLoad(built.root, 'raft'));
     });
 
     test.each(cells)('$subject.name keeps every write in an upgrade with a rollback, with $protocol', (cell) =>
