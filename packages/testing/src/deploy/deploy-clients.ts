@@ -72,3 +72,8 @@ export class DeployClients {
 export function failed(text: string): ConsensusError {
   return new ConsensusError('E_STATE_MACHINE', text, 'unknown');
 }
+
+/** True for an error from {@link failed}. Any other one may only be the refusal of a member whose state is wrong. */
+export function isFinding(error: unknown): boolean {
+  return (error as Partial<ConsensusError> | undefined)?.code === 'E_STATE_MACHINE';
+}

@@ -5,7 +5,7 @@ import { usage } from '../cluster/options.ts';
 import { valueText } from '../fuzz/failure/value-text.ts';
 import type { Random } from '../fuzz/random.ts';
 import type { NodeMachine, NodeSetup } from '../nodes/node-machine.ts';
-import { advice, DeployClients, failed } from './deploy-clients.ts';
+import { advice, DeployClients, failed, isFinding } from './deploy-clients.ts';
 import type { DeployLoad } from './deploy-options.ts';
 import { stateDifference } from './state-difference.ts';
 
@@ -14,6 +14,7 @@ interface DeployedNode {
   ready(): Promise<void>;
   close(): Promise<void>;
   status(): {
+    readonly divergence?: readonly { readonly group: string; readonly sides: readonly (readonly string[])[] }[];
     readonly pendingUpgrade?: readonly object[];
     readonly failedUpgrade?: readonly { readonly group: string; readonly version: number; readonly problem: string }[];
   };
@@ -74,7 +75,7 @@ export async function deployNodes(controls: ClusterControls<NodeMachine>, given:
     await compare(controls, options, 'after the deploy');
   } catch (error) {
     // A node's failure explains what followed it. Once it is reported here, `close` need not reject with it.
-    throw failures.splice(earlier)[0] ?? error;
+    throw failures.splice(earlier)[0] ?? (isFinding(error) ? error : (knownDifference(all, 'during the deploy') ?? error));
   }
 }
 
@@ -112,15 +113,26 @@ async function compare(
     if (answers.at(-1) !== answers[0]) continue;
     const differences = answers.map((json) => stateDifference(at(answers, 0), json, query ? 'the answer' : 'state', isMixed));
     const other = differences.findIndex((difference) => difference !== undefined);
-    if (other < 0) return checkReplicas(nodeOf(first), when);
+    if (other < 0) return checkReplicas(controls.all, nodeOf(first), when);
     throw failed(`${first.name} and ${at(all, other).name} differ ${when}: ${differences[other]}. ${advice}`);
   }
   throw usage(`the group never stood still ${when}. Let the test's own commands pause now and then.`);
 }
 
-/** A node outlives a replica that fails, and then answers with the state of another replica. */
-async function checkReplicas(node: DeployedNode, when: string): Promise<void> {
-  for (const { name, replicas } of await node.listGroups()) {
+function knownDifference(all: readonly NodeMachine[], when: string): Error | undefined {
+  const [found] = all.filter(({ isUp }) => isUp).flatMap((machine) => nodeOf(machine).status().divergence ?? []);
+  if (found === undefined) return undefined;
+  const names = found.sides.map(([name]) => name);
+  const what = names.length > 1 ? `${names.join(' and ')} differ` : `${names.join()} has a wrong state`;
+  return failed(`${what} ${when}, in the group ${found.group}. ${advice}`);
+}
+
+/** A node outlives a replica that fails or is wrong, and then answers with the state of another replica. */
+async function checkReplicas(all: readonly NodeMachine[], node: DeployedNode, when: string): Promise<void> {
+  const groups = await node.listGroups();
+  const difference = knownDifference(all, when);
+  if (difference !== undefined) throw difference;
+  for (const { name, replicas } of groups) {
     const stopped = replicas.find(({ state }) => state === 'failed');
     if (stopped !== undefined)
       throw failed(`the replica of the group ${name} on ${stopped.node} has failed ${when}. Its log says why.`);

@@ -5,7 +5,7 @@ import type { MemberMachine } from '../cluster/member-machine.ts';
 import { usage } from '../cluster/options.ts';
 import { valueText } from '../fuzz/failure/value-text.ts';
 import type { Random } from '../fuzz/random.ts';
-import { advice, DeployClients, failed, pauseMs } from './deploy-clients.ts';
+import { advice, DeployClients, failed, isFinding, pauseMs } from './deploy-clients.ts';
 import { resolveDeployOptions } from './deploy-options.ts';
 import type { DeployOptions } from './deploy-options.ts';
 import { CodeComparison } from './code-comparison.ts';
@@ -51,7 +51,7 @@ export class RollingDeploy {
       await this.#roll();
     } catch (error) {
       // A member's failure explains what followed it. Once it is reported here, `close` need not reject with it.
-      throw failures.splice(earlier)[0] ?? error;
+      throw failures.splice(earlier)[0] ?? (isFinding(error) ? error : (this.#wrongState('during the deploy') ?? error));
     } finally {
       for (const machine of all) machine.deploy = undefined;
     }
@@ -114,7 +114,8 @@ export class RollingDeploy {
   async #compare(when: string, remedy = 'The code must be deterministic, and the same on all members.'): Promise<string> {
     const { all } = this.#controls;
     const seen = new Map<number, Map<string, string>>();
-    await Promise.all(all.map((machine) => machine.handle().ready()));
+    // A member whose state is wrong never gets ready, but its local reads show the difference.
+    await Promise.all(all.filter((one) => one.status()?.stateProblem === undefined).map((one) => one.handle().ready()));
     for (let round = 0; round < maxReadRounds; round++) {
       const readable = all.filter((one) => (one.state?.minVersion ?? 1) <= (one.status()?.machine.versionInForce ?? Infinity));
       for (const machine of readable) {
@@ -125,11 +126,19 @@ export class RollingDeploy {
           const difference = stateDifference(other, json, this.#options.query ? 'the answer' : 'state', this.#mayBeEdited);
           if (difference !== undefined) throw failed(`${name} and ${machine.name} differ ${when}: ${difference}. ${remedy}`);
         }
-        if (answers.size >= readable.length) return json;
+        if (answers.size < readable.length) continue;
+        const wrong = this.#wrongState(when);
+        if (wrong !== undefined) throw wrong;
+        return json;
       }
       await this.#controls.calls().advance(1);
     }
     throw usage(`the members were never at the same index ${when}. Let the test's own commands pause now and then.`);
+  }
+
+  #wrongState(when: string): Error | undefined {
+    const wrong = this.#controls.all.find((one) => one.status()?.stateProblem !== undefined);
+    return wrong && failed(`the state of ${wrong.name} is wrong ${when}. ${advice}`);
   }
 
   async #read(member: Member): Promise<{ index: number; json: string }> {
