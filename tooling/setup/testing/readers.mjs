@@ -13,6 +13,8 @@ export function withReaders(changed, files) {
   const [known, folders] = [new Set(files), workspaceFolders()];
   const readers = files
     .filter((file) => /\.(?:ts|[cm]?js)$/u.test(file) && !file.includes('/src/'))
+    // It reads the whole manual, but only for a release. No test calls it.
+    .filter((file) => file !== 'tests/compat/record/record-promised.mjs')
     .map((file) => {
       const bases = [posix.dirname(file), packageOf(file, folders) ?? '.', '.'];
       // The tooling names many files that it only selects, or that are samples. It reads others by relative paths.
