@@ -190,7 +190,8 @@ test('a new client leaves a wrong member, and says so if all refuse', async () =
   const client = cluster.connect(['c']);
   expect(() => client.close({ timeoutMs: 5 })).toThrow(/unknown option timeoutMs/u);
   await expect(cluster.world.run(client.execute({ add: 1 }))).rejects.toMatchObject({ outcome: 'not-applied' });
-  await expect(cluster.world.run(client.read(({ total }) => total))).rejects.toThrow(/was not ready/u);
+  for (const reader of [client, cluster.connect(['c'])])
+    await expect(cluster.world.run(reader.read(({ total }) => total))).rejects.toThrow(/was not ready/u);
 });
 
 test('members that differ do not agree on a third state by replaying through a fix', async () => {

@@ -31,7 +31,7 @@ test('a salvage holds neither the records nor the transactions of the partitions
   };
   const records = { blob: { apply } };
   const members = { only: `tcp://127.0.0.1:${at(await freePorts(1), 0)}` };
-  const node = await openNode({ name: 'only', members, records, directory });
+  const node = await openNode({ name: 'only', members, records, directory, onEvent() {} });
   const all = await Promise.all(Array.from({ length: spaces }, (_, i) => node.createSpace(`s${i}`, { records: 'blob' })));
   // Each transaction has a part in every space, so no evidence is complete before the last one is replayed.
   for (let i = 0; i < recordsEach; i++)
@@ -39,7 +39,8 @@ test('a salvage holds neither the records nor the transactions of the partitions
       all.map((space, k) => space.step(`key${i}`, i === recordsEach - 1 && k % 4 === 3)),
       { timeoutMs: 60_000 },
     );
-  await node.close();
+  // The snapshots of an orderly stop would leave nothing to replay.
+  await node.close({ timeoutMs: 0 });
 
   const samples: number[] = [];
   onProbe = () => void samples.push(liveBytes());

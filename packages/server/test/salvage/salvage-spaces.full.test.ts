@@ -13,7 +13,7 @@ const path = (name: string): string => join(folder, name);
 async function open(...names: string[]) {
   const ports = await freePorts(names.length);
   const members = Object.fromEntries(names.map((name, i) => [name, `tcp://127.0.0.1:${ports[i]}`]));
-  const options = { members, records, electionTimeoutMs: 300, partitionBytes: 4096 };
+  const options = { members, records, electionTimeoutMs: 300, partitionBytes: 4096, onEvent() {} };
   const snapshotCountOf = (name: string): number => (name === 'west' ? 10 : 10_000);
   return Promise.all(
     names.map((name) =>
@@ -32,7 +32,8 @@ beforeAll(async () => {
   await node.transact(Array.from({ length: 30 }, (_, i) => east.step(`key${i}`, i)));
   await vi.waitUntil(async () => (await east.partitions()).length > 1, 20_000);
   for (let i = 0; i < 12; i++) await node.transact([east.step('é', -1), west.step('w', 1)]);
-  await Promise.all(nodes.map((one) => one.close()));
+  // The snapshots of an orderly stop would erase the traces of the transactions.
+  await Promise.all(nodes.map((one) => one.close({ timeoutMs: 0 })));
 }, 60_000);
 afterAll(() => rmSync(folder, { recursive: true }));
 

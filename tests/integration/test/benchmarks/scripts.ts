@@ -27,6 +27,7 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   'packages/http2-server/bench/unary.bench.mjs': { args: '1' },
   'packages/linearizability/bench/list-append.bench.mjs': {},
   'packages/raft/bench/core.bench.mjs': {},
+  'packages/server/bench/command-ids.bench.mjs': { nodeFlags: ['--expose-gc', '--max-old-space-size=128'] },
   'packages/server/bench/scans.bench.mjs': { args: '1000' },
   'packages/shards/bench/snapshot-pause.bench.mjs': { args: '4' },
   [`${services}/etcd.bench.mjs`]: { args: '--etcd etcd --rounds 1 --keys 1000' },
