@@ -115,7 +115,7 @@ test('a state machine that serves another member is refused', async () => {
 test('a state machine that has served a member, and cannot be reset, is refused', async () => {
   const [url = ''] = await freeUrls(1);
   const restore = (): never => {
-    throw new Error('not implemented');
+    throw new Error('this state machine cannot be reset');
   };
   const stateMachine = Object.assign(plainMachine(state), { restore });
   const options = { name: 'n1', members: { n1: url }, stateMachine, storage: memoryStorage() };
