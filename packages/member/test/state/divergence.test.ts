@@ -141,6 +141,24 @@ test("a leader's hash that outlasts the election timeout causes no election, and
   expect(cluster.get(slow.name).status().role).toMatchObject({ role: 'leader', epoch: role?.epoch });
 });
 
+test.each([
+  [['a'], true],
+  [['a', 'b', 'c'], false],
+])('with the members %j, one whose hash blocks goes on hashing: %s', async (names, goesOn) => {
+  const cluster = new Cluster({ state: undefined }, names);
+  let hashes = 0;
+  const blocking = () => () => ((cluster.world.nowMs += 600), (hashes += 1), 1);
+  await cluster.start((name) => ({
+    stateMachine: { ...plainMachine(counter), stateHashInSteps: name === 'a' ? blocking : () => () => 1 },
+  }));
+  for (let i = 0; i < 4; i++) {
+    await cluster.roles();
+    await cluster.execute('a', new TextEncoder().encode('{}') as Add);
+    await cluster.world.advance(80_000);
+  }
+  expect(hashes > 2).toBe(goesOn);
+});
+
 test('the hash tells apart what JSON does, except for the order of keys', () => {
   const hash = (state: object) => plainHash(state)();
   const leaves = [0, 1, 0.5, 2 ** 53, '', '1', true, false, null, [], {}, [[]]];

@@ -98,6 +98,8 @@ export class StateHasher<M> {
 
   private checkBlocking({ longestMs }: Job): void {
     const { member } = this.parts;
+    // Nobody can depose a lone member, and only its hash shows that a replay went wrong.
+    if (member.roster.config.members.length === 1) return;
     const limitMs = (member.protocols.core.electionTimeoutMs ?? Number.POSITIVE_INFINITY) / 2;
     // A single long step may have been a stall of the process.
     this.isDisabled = Math.min(longestMs, this.lastLongestMs) > limitMs;
