@@ -136,9 +136,9 @@ export class StateShape implements Shape {
   }
 
   #removedByUpgrade(): readonly Path[] {
-    const { version = 1, upgrade } = this.#definition;
+    const { version = 1 } = this.#definition;
     const { state, version: active } = this.#current;
-    if (upgrade === undefined || active >= version || active < this.initialVersion) return [];
+    if (active >= version || active < this.initialVersion) return [];
     const removed = [...unknownFields(this.#known.fields, this.#program.fieldsAt(active))].map(([, path]) => path);
     return this.#program.removedByUpgrade(
       removed.flatMap((path): Default[] => (valueAt(state, path) === undefined ? [] : [['s', path, valueAt(state, path)]])),
