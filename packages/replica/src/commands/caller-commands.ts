@@ -94,7 +94,7 @@ export class CallerCommands<M> {
         : hasChecksum(copy, member.options.stateMachine, first.checksum);
       // A checksum also covers what a guard has added, so a mismatch then proves nothing.
       if (isSame === false && (hasFingerprint || isUnchanged))
-        return done(error?.outcome === 'unknown' && error.code !== 'E_ID_USED' ? error : usedIdError(member, id.text), undefined);
+        return done(error?.outcome === 'unknown' ? error : usedIdError(member, id.text), undefined);
       const reply = isSame === true ? storedReply(member, id.text, first) : usedIdError(member, id.text, false);
       return reply instanceof ConsensusError ? done(reply, undefined) : done(undefined, reply);
     };
