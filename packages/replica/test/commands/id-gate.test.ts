@@ -4,12 +4,12 @@ import { envelopeKinds, principalOf, writeEnvelope } from '../../src/apply/envel
 import { IdGate } from '../../src/intake/id-gate.ts';
 import { MemoryGate } from '../../src/memory/memory-gate.ts';
 
-/** Returns how many of five new ids a leader admits that holds so much, and has two entries in flight. */
-function admitted(held: { ids: number; replyBytes: number }, stateMachine: object = {}): number {
+/** Returns how many of five new ids a leader admits that holds so much, and has so many entries in flight. */
+function admitted(held: { ids: number; replyBytes: number }, stateMachine: object = {}, inFlight = 2): number {
   const member = {
     options: { name: 'a', stateMachine },
     leading: true,
-    core: { status: () => ({ last: 12 }) },
+    core: { status: () => ({ last: 10 + inFlight }) },
     counters: { refused: 0 },
     now: () => 0,
     log() {},
@@ -34,6 +34,10 @@ function admitted(held: { ids: number; replyBytes: number }, stateMachine: objec
 test('entries in flight count as ids, and a state on disk has a limit of its own', () => {
   const held = { ids: 499_995, replyBytes: 0 };
   expect([admitted(held), admitted(held, { durable: {} })]).toEqual([5, 3]);
+});
+
+test('entries in flight do not count while no id is in use', () => {
+  expect([0, 1].map((ids) => admitted({ ids, replyBytes: 0 }, {}, 2 ** 28 / 64))).toEqual([5, 0]);
 });
 
 test('replies count towards the share only beyond their own bound', () => {
