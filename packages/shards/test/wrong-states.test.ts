@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { TestCluster } from '../../../tests/support/node-cluster.ts';
 import { resolveShardNodeOptions, startShardNode } from '../src/assembly.ts';
 import { account, keyAt, protocols } from './support/cluster.ts';
@@ -79,6 +79,12 @@ describe.each([
   test('has a replica that differs replaced, and its node asks the others meanwhile', async () => {
     const { cluster, balances, replicas, deploy } = await paid();
     const [before] = replicas('n3');
+    const { hooks } = replicas('n1')[0].replica;
+    const [{ snapshot }, wrongAtSnapshots] = [hooks, new Set()];
+    hooks.snapshot = (...call) => {
+      wrongAtSnapshots.add(hooks.standing.wrong[0]);
+      return snapshot(...call);
+    };
     cluster.crash('n3');
     await cluster.restart('n3', withFee(1));
     expect(await balances()).toEqual([30, 30, 30]);
@@ -86,8 +92,21 @@ describe.each([
     expect(
       replicas('n3').map(({ member, machine }) => [member === before.member, machine.state.records.get('ann')?.bytes.join()]),
     ).toEqual([[false, '51,48']]);
+    // A snapshot is for the copy, so the end of the difference needs none.
+    expect([[...wrongAtSnapshots], hooks.standing.wrong]).toEqual([[before.member], []]);
     await deploy('n3', 1, 'crash');
     expect([await balances(), cluster.node('n3').status().divergence]).toEqual([[30, 30, 30], undefined]);
+  });
+
+  test('does not wake the placer for comparisons that find nothing wrong', async () => {
+    const { cluster, pay, replicas } = await paid();
+    const { standing } = replicas('n1')[0].replica.hooks;
+    const onChange = vi.spyOn(standing, 'onChange');
+    expect(standing.healthy).toHaveLength(3);
+    await cluster.close('n3');
+    await pay();
+    await cluster.advance(8000);
+    expect([standing.healthy.length, onChange.mock.calls]).toEqual([2, []]);
   });
 
   test('serves nothing if all replicas differ, until one is imposed', async () => {
