@@ -60,6 +60,22 @@ test('a deploy that changes what a command does fails', async () => {
   );
 });
 
+test('a deploy that changes what a command does fails also for a group with one replica', async () => {
+  await using cluster = await testNodes({ open: opening(withCommands) });
+  // Each node gets one of the groups, so the first restart meets one.
+  for (const [name, node] of Object.entries(cluster.nodes))
+    await (await node.createGroup(name, { ...kind, placement: { replicas: 1 } })).execute({ type: 'add', amount: 1 });
+  await cluster.nodes.n1.createGroup('busy', kind);
+  await cluster.advance(3000);
+  const deployed = cluster.deploy({
+    open: opening(defineState({ ...base, commands: adding(2) })),
+    group: (node) => node.group('busy', kind),
+    command: () => ({ type: 'add', amount: 0 }),
+    commandsPerStep: 8,
+  });
+  await expect(deployed).rejects.toThrow(/n1 has a wrong state after n1 has crashed.*, in the group n\d\./u);
+});
+
 test('a failed upgrade fails the deploy, and nodes show it for each group', async () => {
   await using cluster = await started(withMutations);
   await expect(cluster.roll(broken)).rejects.toThrow(/version 2 of the group \w+ did not become active: .*SyntaxError/u);
