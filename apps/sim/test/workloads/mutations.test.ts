@@ -25,7 +25,13 @@ test('one run moves from commands and upgrades, beside a leader task, watchers a
   expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
   expect(marks['state upgraded']).toBe(1);
   expect(marks['patch after a command']).toBe(marks['command after a patch'] + 1);
-  for (const mark of ['leader task paid', 'watcher woken', 'payment refused for memory', 'full state freed'] as const)
+  for (const mark of [
+    'leader task paid',
+    'watcher woken',
+    'payment refused for memory',
+    'full state freed',
+    'used id rejected',
+  ] as const)
     expect(marks[mark], mark).toBeGreaterThan(0);
 });
 
