@@ -1,4 +1,4 @@
-import { argumentError } from '@quorate/interface';
+import { argumentError, ConsensusError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
 import type { WatchOptions } from '@quorate/member';
 import { ClientChanges, encodeQuery } from '@quorate/member/internal';
@@ -22,7 +22,7 @@ interface WatchedGroup {
 
 /** Implements `watch` of a group as a client does, with long polls that follow the group's replicas wherever they move. */
 export function watchGroup(
-  { context: { host, router }, name, machine, read, slices, isClosed }: WatchedGroup,
+  { context: { host, router, directory }, name, machine, read, slices, isClosed }: WatchedGroup,
   query: unknown,
   options: WatchOptions<Consistency> | undefined,
 ): AsyncIterableIterator<unknown> {
@@ -33,6 +33,21 @@ export function watchGroup(
   const consistency = options?.consistency ?? 'linearizable';
   const poll: WatchedGroup['read'] = (request, ofPoll) =>
     toPromise((done) => router.poll(name, machine, request, consistency, host.monotonicMs() + 2 * stallMs, done), false, ofPoll);
-  const changes = new ClientChanges({ read }, { clock: host, slices, stallMs, isClosed, poll, transient });
+  // Calls follow the name. A watch that was busy or cut off during a drop would otherwise go on with the state of another group.
+  let id: number | undefined;
+  const ofSameGroup = (answer: Uint8Array): Uint8Array => {
+    const current = directory.named(name)?.id;
+    if (current !== undefined && current === (id ??= current)) return answer;
+    const text = `the watched group ${JSON.stringify(name)} was dropped or revived. To follow the group that has its name now, call watch again.`;
+    throw new ConsensusError('E_NO_GROUP', text, 'not-applied');
+  };
+  const checked =
+    (call: WatchedGroup['read']): WatchedGroup['read'] =>
+    (request, ofCall) =>
+      call(request, ofCall).then(ofSameGroup);
+  const changes = new ClientChanges(
+    { read: checked(read) },
+    { clock: host, slices, stallMs, isClosed, poll: checked(poll), transient },
+  );
   return changes.watchQuery(encodeQuery(query, 'query'), options);
 }

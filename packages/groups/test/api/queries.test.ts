@@ -48,3 +48,13 @@ test('a watch throws when its group is dropped', async () => {
   await cluster.run(cluster.node('n1').dropGroup('g'));
   expect(await cluster.run(ends)).toMatchObject(names.map(() => ({ reason: { code: 'E_NO_GROUP' } })));
 });
+
+test.each([0, 1])('a watch that has missed a drop does not follow a new group of that name with a total of %i', async (total) => {
+  const { cluster, groups, watches } = await watched('linearizable');
+  await cluster.run(cluster.node('n1').dropGroup('g'));
+  await cluster.run(cluster.node('n1').createGroup('g', kind));
+  if (total > 0) await cluster.run(groups[0].execute({ type: 'add' }));
+  const ends = Promise.allSettled(watches.map((watch) => watch.next()));
+  expect(await cluster.run(ends)).toMatchObject(names.map(() => ({ reason: { code: 'E_NO_GROUP' } })));
+  expect(await cluster.run(groups[1].watch(query).next())).toMatchObject({ value: 10 * total });
+});
