@@ -29,13 +29,14 @@ export function healthOf(
 }
 
 function memberProblem(
-  { state, leader, troubles, joining, caughtUp, isDiskStalled }: ReplicaStatus,
+  { state, leader, troubles, joining, caughtUp, isDiskStalled, stateProblem }: ReplicaStatus,
   listeners: NonNullable<HealthConditions['listeners']>,
   nameOf: (id: MemberId) => string,
 ): string | undefined {
   if (state !== 'running') return `MEMBER ${state.toUpperCase()}`;
   if (listeners !== 'open') return `MEMBER ${listeners.toUpperCase()}`;
   if (isDiskStalled === true) return 'DISK STALLED';
+  if (stateProblem !== undefined) return 'STATE WRONG';
   if (leader === undefined) return noLeader(troubles, nameOf);
   if (joining === true) return 'MEMBER JOINING';
   return caughtUp === false ? 'MEMBER CATCHING UP' : undefined;

@@ -30,6 +30,7 @@ test('a joiner is not healthy before its vote counts', () => {
 
 test.each([
   ['MEMBER CATCHING UP', { caughtUp: false }, {}],
+  ['STATE WRONG', { stateProblem: 'the states differ.' }, {}],
   ['MEMBER STARTING', {}, { listeners: 'starting' }],
   ['MEMBER STOPPING', {}, { listeners: 'stopping' }],
   ['TOKENS', {}, { notReadyReason: () => 'TOKENS' }],
