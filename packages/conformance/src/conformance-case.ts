@@ -1,3 +1,5 @@
+import { resolveOptions } from '@quorate/interface';
+
 /**
  * One test case of a contract, as plain data that any test runner, simulator or browser page can run. If the implementation
  * breaks the contract, `run` rejects with a `ConformanceFailure` that names the rule and the observed behaviour.
@@ -58,3 +60,8 @@ export const optionalCapabilities = [
   'history',
   'protocolChange',
 ] as const;
+
+/** Throws `E_USAGE` for invalid options: a misspelt one would leave out its cases, and the suite would pass. */
+export function checkSuiteOptions(of: string, options: SuiteOptions): void {
+  resolveOptions({ of, rules: { checksCaller: { oneOf: [true, false] } }, defaults: { checksCaller: false } }, options);
+}

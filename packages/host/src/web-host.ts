@@ -1,4 +1,4 @@
-import { crc32 } from '@quorate/interface';
+import { crc32, resolveOptions } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import { detach } from './detach.ts';
 import { secureRandom } from './secure-random.ts';
@@ -9,7 +9,9 @@ import { createTurn } from './turn.ts';
  * Creates a host that uses only what every JavaScript runtime has. All members and clients of a page or process can share it. On
  * Node, `nodeHost` of `@quorate/host/node` computes checksums faster.
  */
-export function webHost(): Host {
+export function webHost(): Host;
+export function webHost(options?: object): Host {
+  resolveOptions({ of: 'webHost', rules: {}, defaults: {} }, options);
   const monotonicMs = (): number => performance.now();
   return {
     monotonicMs,

@@ -6,11 +6,16 @@ import { DeadlineHeap } from '../src/deadline-heap.ts';
 import type { Deadline } from '../src/deadline-heap.ts';
 import { nodeHost } from '../src/node/node-host.ts';
 import { createTimers } from '../src/timers.ts';
+import { webHost } from '../src/web-host.ts';
 
 test('a sandbox that hides setImmediate gets advice', () => {
   onTestFinished(() => void vi.unstubAllGlobals());
   vi.stubGlobal('setImmediate', undefined);
   expect(nodeHost).toThrow('@jest-environment node');
+});
+
+test.each([nodeHost, webHost])('a host refuses an option (%#)', (create: (options: object) => unknown) => {
+  expect(() => create({ random: () => 0 })).toThrow(/^E_USAGE: .*unknown option random/u);
 });
 
 describe('timers', () => {

@@ -128,7 +128,12 @@ export async function startEtcdServer(options: EtcdServerOptions): Promise<EtcdS
     metrics: options.metrics,
     status: () => JSON.stringify(statusReport(service, meter, options.health())),
     logIn: pageLogin(service),
-    filter: httpRequestFilter(options),
+    filter: httpRequestFilter({
+      listenUrls: options.listenUrls,
+      hosts: options.hosts ?? [],
+      alwaysCheckHost: options.alwaysCheckHost,
+      origins: options.origins ?? [],
+    }),
   };
   const http = createHttpServer(pages);
   const sockets = new Set<Socket>();

@@ -31,7 +31,11 @@ export interface HttpListener extends Listener {
 export async function openHttpListener(options: HttpListenerOptions): Promise<HttpListener> {
   const api = new LockApi({ ...options, openApi: openApiText(options.version) });
   const handlers = lockHandlers({ ...options, api, routes: [...lockApiRoutes, ...pageRoutes] });
-  const listener = await openListener({ ...options, ...handlers }).catch((error: unknown) => {
+  const { listenUrls, hosts = [], alwaysCheckHost, origins = [], host, logger, tls } = options;
+  const { maxConnections, requestArrivesMs, maxUnsentBytes, maxArrivingBytes } = options;
+  const access = { listenUrls, hosts, alwaysCheckHost, origins, tls };
+  const limits = { maxConnections, requestArrivesMs, maxUnsentBytes, maxArrivingBytes };
+  const listener = await openListener({ ...access, ...limits, host, logger, ...handlers }).catch((error: unknown) => {
     api.close();
     throw error;
   });

@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, ReplicaStorage, SharedStorage, Storage } from '@quorate/interface';
+import { checkSuiteOptions } from '../conformance-case.ts';
 import type { ConformanceCase, SuiteOptions } from '../conformance-case.ts';
 import { expectPresent } from '../expectation.ts';
 import { crashCases } from './crash-cases.ts';
@@ -19,6 +20,7 @@ export function sharedStorageSuite(
   open: () => Promise<SharedStorageHarness>,
   options: SuiteOptions = {},
 ): readonly ConformanceCase<StorageCapability>[] {
+  checkSuiteOptions('sharedStorageSuite', options);
   const openReplica = async (): Promise<StorageHarness> => {
     const harness = await open();
     return {

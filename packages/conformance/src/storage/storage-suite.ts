@@ -1,3 +1,4 @@
+import { checkSuiteOptions } from '../conformance-case.ts';
 import type { ConformanceCase, OptionalCapability, SuiteOptions } from '../conformance-case.ts';
 import { expectThat } from '../expectation.ts';
 import { crashCases } from './crash-cases.ts';
@@ -28,6 +29,7 @@ export function storageSuite(
   open: () => Promise<StorageHarness>,
   options: SuiteOptions = {},
 ): readonly ConformanceCase<StorageCapability>[] {
+  checkSuiteOptions('storageSuite', options);
   const offered = (): Promise<ReadonlySet<string>> => withFixture(open, async (fixture) => capabilitiesOf(await fixture.start()));
   const planned = [...cases, ...(options.checksCaller === true ? misuseCases : [])].map(({ name, needs, check }) => ({
     name,

@@ -1,3 +1,4 @@
+import { checkSuiteOptions } from '../conformance-case.ts';
 import type { ConformanceCase, SuiteOptions } from '../conformance-case.ts';
 import { frameCases } from './frame-cases.ts';
 import { linkCases } from './link-cases.ts';
@@ -21,6 +22,7 @@ export function transportSuite(
   open: () => Promise<TransportHarness>,
   options: SuiteOptions = {},
 ): readonly ConformanceCase<TransportCapability>[] {
+  checkSuiteOptions('transportSuite', options);
   return [...frameCases, ...linkCases, ...peerCases, ...(options.checksCaller === true ? misuseCases : [])].map((one) => ({
     name: one.name,
     needs: one.needs,

@@ -1,6 +1,6 @@
 import { randomFill } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
-import { argumentError } from '@quorate/interface';
+import { argumentError, resolveOptions } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import { detach } from '../detach.ts';
 import { secureRandom } from '../secure-random.ts';
@@ -21,7 +21,9 @@ export interface NodeHost extends Host {
  * Creates a host, which all members and clients of a process can share. It keeps the process alive only while a timer is pending.
  * Throws `E_USAGE` in a sandbox that hides Node's globals.
  */
-export function nodeHost(): NodeHost {
+export function nodeHost(): NodeHost;
+export function nodeHost(options?: object): NodeHost {
+  resolveOptions({ of: 'nodeHost', rules: {}, defaults: {} }, options);
   if (typeof setImmediate !== 'function') throw argumentError(withoutNodeGlobals);
   // `setImmediate` marks the end of a turn: it runs after Node has read all sockets that were readable in this iteration of the
   // event loop.

@@ -12,7 +12,7 @@ import {
   placeEntries,
 } from '@quorate/interface';
 import type { Config, EntryBatch, Failure, Index, JournalBatch, MemberId, Recovered, Storage } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
+import { advice, checkOptionNames } from '@quorate/interface/internal';
 import { appendDurably, recoveryEntries, tokenJumpEntry } from './recovery-entries.ts';
 import type { StampedRecovery } from './recovery-entries.ts';
 import type { Era } from '../eras/era.ts';
@@ -40,6 +40,7 @@ export interface ForceOptions {
  * Fails with `E_DATA_DAMAGED` if the journal has corrupt entries, and with `E_CLUSTER_STATE` if it is empty.
  */
 export function forceStorage(storage: Storage, options: ForceOptions, done: (failure?: Failure) => void): void {
+  checkOptionNames('forceStorage', options, ['self', 'name', 'peerUrls', 'genesis', 'clusterId', 'recovery', 'wallMs']);
   forceAfterCheck(storage, options, (_era, checked) => checked(), done);
 }
 

@@ -1,6 +1,7 @@
 import { failure, isFailure, placeEntries } from '@quorate/interface';
 import type { Config, CoreKind, Crc32, EntryBatch, Failure, MachineName, MemberId } from '@quorate/interface';
 import type { SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import { seedSnapshot } from '../snapshots/first-snapshot.ts';
 import { initialSnapshotMark } from './initial-snapshot-mark.ts';
 import { appendDurably, recoveryEntries } from './recovery-entries.ts';
@@ -46,6 +47,7 @@ export interface SeedOptions {
  * throws.
  */
 export function seedStorage(storage: Storage, options: SeedOptions, done: (failure?: Failure) => void): void {
+  checkOptionNames('seedStorage', options, ['core', 'genesis', 'self', 'crc32', 'seed']);
   const { core, genesis, self, seed, crc32 } = options;
   const { machine, version, versionInForce = version, ordinal = 0, clusterMs = 0 } = seed;
   const { base, hardState } = initialSnapshotMark(core, genesis);

@@ -1,9 +1,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TLSSocket } from 'node:tls';
+import { checkOptionNames } from '@quorate/interface/internal';
 import { isLoopback } from '@quorate/member/assembly';
 import { sendError } from '../http/bodies.ts';
 import { httpError } from '../http/http-error.ts';
-import { openHttpListener, type HttpLimits, type HttpListener, type HttpListenerOptions } from '../http/http-listener.ts';
+import {
+  httpLimitNames,
+  openHttpListener,
+  type HttpLimits,
+  type HttpListener,
+  type HttpListenerOptions,
+} from '../http/http-listener.ts';
 import type { HttpResponse } from '../http/http-messages.ts';
 import { isCrossSiteRequest, type HttpTarget } from '../http/http-request-filter.ts';
 import type { ServiceContext } from '../service/service-definition.ts';
@@ -66,6 +73,19 @@ const anonymous =
  * ```
  */
 export async function openServiceApi(context: ServiceContext, options: ServiceApiOptions): Promise<HttpListener> {
+  checkOptionNames('openServiceApi', options, [
+    'listenUrls',
+    'version',
+    'serve',
+    'reject',
+    'deny',
+    'monitoringOnly',
+    'status',
+    'page',
+    'probeQuery',
+    'onClose',
+    ...httpLimitNames,
+  ]);
   const { flags, host, logger } = context;
   const { deny = (level, request) => (level === 'client' || flags.insecure || isTrusted(request) ? undefined : anonymous) } =
     options;
@@ -94,7 +114,9 @@ export async function openServiceApi(context: ServiceContext, options: ServiceAp
     alwaysCheckHost: flags.alwaysCheckHost,
     origins: flags.cors,
   };
-  const listener = await openHttpListener({ ...options, ...fromFlags, host, logger, serve: handle });
+  const { listenUrls, maxConnections, requestArrivesMs, maxUnsentBytes, maxArrivingBytes } = options;
+  const limits = { maxConnections, requestArrivesMs, maxUnsentBytes, maxArrivingBytes };
+  const listener = await openHttpListener({ listenUrls, ...limits, ...fromFlags, host, logger, serve: handle, reject });
   return {
     urls: listener.urls,
     // The port for monitoring may be open to everyone, so nothing from there reaches the service's routes.

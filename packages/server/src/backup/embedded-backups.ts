@@ -1,11 +1,12 @@
 import type { Writable } from 'node:stream';
 import { argumentError, checkCallOptions } from '@quorate/interface';
 import type { Host, StateMachine } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import type { Replica } from '@quorate/replica';
 import { loadStorage } from '../bootstrap/load-parts.ts';
 import { clusterOf, coreOf, partOrThrow, partsMemberOf } from '../embed/member-parts.ts';
 import { markStorage, storageOf } from '../embed/member-storage.ts';
-import { resolveServerOptions } from '../embed/member-options.ts';
+import { resolveServerOptions, serverOptionNames } from '../embed/member-options.ts';
 import type { MemberOptions, StateMemberOptions, WithParts } from '../embed/member-options.ts';
 import { nodeHost } from '@quorate/host/node';
 import { fileError } from '../offline/command-error.ts';
@@ -78,8 +79,13 @@ export async function verifyBackup<State extends object, Command, Reply>(
   program?: { readonly state: StateDefinition<State, Command, Reply> } | { readonly stateMachine: StateMachine },
 ): Promise<VerifiedBackup> {
   if (program === undefined) return onFile(path, verifyAlone);
-  const given = resolveDefinition(program, 'verifyBackup');
+  const given = definitionIn(program, 'verifyBackup');
   return load(path, given.state === undefined ? given.stateMachine : plainMachine(given.state), verified);
+}
+
+/** A program may pass the complete options of its member, so their names are known too. */
+function definitionIn(program: object, of: string): ReturnType<typeof resolveDefinition> {
+  return resolveDefinition(checkOptionNames(of, program, serverOptionNames), of);
 }
 
 async function verifyAlone(path: string): Promise<VerifiedBackup> {
@@ -102,7 +108,7 @@ export async function inspectBackup<State extends object, Command, Reply>(
 /** Checks a backup file as {@link verifyBackup} does, and loads it into a new state machine in memory, which you can query afterwards. */
 export async function inspectBackup(path: string, program: { readonly stateMachine: StateMachine }): Promise<VerifiedBackup>;
 export async function inspectBackup(path: string, program: object): Promise<VerifiedBackup & { readonly state?: object }> {
-  const given = resolveDefinition(program, 'inspectBackup');
+  const given = definitionIn(program, 'inspectBackup');
   if (given.stateMachine?.durable !== undefined)
     throw usage(
       'a state on disk cannot be queried without a member. Call verifyBackup, or restore the backup into a temporary directory',

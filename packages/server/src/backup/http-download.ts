@@ -1,3 +1,4 @@
+import { checkOptionNames } from '@quorate/interface/internal';
 import { connectionFlags } from '../cli/connection-flags.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { FlagValues } from '../cli/flag-values.ts';
@@ -22,6 +23,7 @@ export interface HttpBackupOptions {
  * flags `--endpoints`, `--serializable`, `--cacert`, `--cert` and `--key`, and tries the endpoints in order.
  */
 export function httpBackupDownload(options: HttpBackupOptions): NonNullable<BackupDefinition['download']> {
+  checkOptionNames('httpBackupDownload', options, ['defaultEndpoint', 'flags', 'headers', 'deniedAdvice', 'otherPort']);
   return {
     flags: connectionFlags(
       { default: options.defaultEndpoint, help: 'HTTP API URLs of members; the first one that can serve a backup is used' },

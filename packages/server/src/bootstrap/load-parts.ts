@@ -2,7 +2,7 @@ import { protobufCodec } from '@quorate/codec-protobuf';
 import { nodeHost } from '@quorate/host/node';
 import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, SharedStorage, Storage, Transport } from '@quorate/interface';
-import { advice, isError, textOf } from '@quorate/interface/internal';
+import { advice, checkOptionNames, isError, textOf } from '@quorate/interface/internal';
 import type { LinkBounds, ReplicaOptions } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';
@@ -107,6 +107,7 @@ export function builtInTargets({ heartbeatMs, electionTimeoutMs, lease }: Timing
  * installed or not built for this platform, `E_TLS` or `E_CURVE` if the key files are unusable.
  */
 export async function loadTransport(name: string, options: TransportOptions): Promise<Transport | Failure> {
+  checkOptionNames('loadTransport', options, ['listen', 'maxFrameBytes', 'queueBytes', 'tls', 'curve']);
   const load = Object.hasOwn(transports, name) ? transports[name as keyof typeof transports] : undefined;
   if (load === undefined) {
     return failure('E_TRANSPORT', `unknown transport "${name}". Use one of: ${transportNames.join(', ')}.`, 78);

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { closeSync, openSync, readSync } from 'node:fs';
+import { checkOptionNames } from '@quorate/interface/internal';
 
 /** The content of a text file, or why it cannot be read. `bad` continues a sentence that begins with the file's name. */
 export type TextFile = { readonly text: string } | { readonly bad: string; readonly missing?: true };
@@ -16,7 +17,8 @@ const maxBytes = 1024 * 1024;
  * Reads a configuration file of at most 1 MiB. It removes a byte-order mark and converts all line endings to LF. It does not
  * throw, but returns errors in `bad`.
  */
-export function readTextFile(path: string, { fallback }: TextFileOptions = {}): TextFile {
+export function readTextFile(path: string, options: TextFileOptions = {}): TextFile {
+  const { fallback } = checkOptionNames('readTextFile', options, ['fallback']);
   let bytes: Buffer;
   try {
     bytes = readAtMost(path, maxBytes + 1);

@@ -1,4 +1,4 @@
-import { isWildcard, parseMemberUrl, resolveMemberOptions } from '@quorate/member/assembly';
+import { isWildcard, memberOptionRules, parseMemberUrl, resolveMemberOptions } from '@quorate/member/assembly';
 import type { Definition, MemberDefaults } from '@quorate/member/assembly';
 import type * as portable from '@quorate/member';
 import type { CoreKind, Host, OptionRule, OptionRules, Stamp, Storage, Transport } from '@quorate/interface';
@@ -143,6 +143,13 @@ export const platformRules: OptionRules<Record<string, unknown>> = {
 
 const rules = { ...peerRules, clientUrl: { type: 'string' }, clientTls: filesRule('certFile', 'keyFile') } as const;
 const defaults = { ...platformRules.defaults, clientUrl: undefined, clientTls: undefined };
+
+/** The names of all options of `openMember`. */
+export const serverOptionNames: readonly string[] = [
+  'state',
+  'stateMachine',
+  ...Object.keys({ ...memberOptionRules.rules, ...rules }),
+];
 
 /** Validates the options and fills in defaults. Throws one `E_USAGE` error that lists every problem. */
 export function resolveServerOptions(given: object): ResolvedOptions {

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Host } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { Logger } from '../observability/logger.ts';
 import type { ServiceListener } from '../service/service-definition.ts';
@@ -24,6 +25,22 @@ export interface HttpLimits {
   /** The total size of the request bodies that have arrived in part. Beyond it, the oldest lose their connections. Default: the same. */
   readonly maxArrivingBytes?: number | undefined;
 }
+
+/** The names of the {@link HttpLimits}. */
+export const httpLimitNames: readonly string[] = ['maxConnections', 'requestArrivesMs', 'maxUnsentBytes', 'maxArrivingBytes'];
+const optionNames = [
+  'listenUrls',
+  'hosts',
+  'alwaysCheckHost',
+  'origins',
+  'host',
+  'logger',
+  'tls',
+  'serve',
+  'reject',
+  'answerOtherProtocol',
+  ...httpLimitNames,
+];
 
 /** The options of {@link openHttpListener}. */
 export interface HttpListenerOptions extends HttpRequestFilterOptions, HttpLimits {
@@ -64,8 +81,9 @@ const noExpectation = httpError(
  * services use `openServiceApi`, which adds a member's own routes. Rejects if a port cannot be opened.
  */
 export async function openHttpListener(options: HttpListenerOptions): Promise<HttpListener> {
-  const { serve, reject = sendError } = options;
-  const filter = httpRequestFilter(options);
+  checkOptionNames('openHttpListener', options, optionNames);
+  const { serve, reject = sendError, listenUrls, hosts = [], alwaysCheckHost, origins = [] } = options;
+  const filter = httpRequestFilter({ listenUrls, hosts, alwaysCheckHost, origins });
   let closed: Promise<void> | undefined;
   const handle = (request: IncomingMessage, response: ServerResponse): void => {
     const target = filter(request, response);
@@ -75,7 +93,7 @@ export async function openHttpListener(options: HttpListenerOptions): Promise<Ht
     request.resume();
     return reject(response, lacksHost ? noHost : wrongHost, target);
   };
-  const { urls, servers } = await openListenerPorts(options.listenUrls, {
+  const { urls, servers } = await openListenerPorts(listenUrls, {
     createServer: () => limitedServer(options, handle),
     tls: options.tls,
     trouble: (text) => options.logger.warn(text),

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
+import { checkOptionNames } from '@quorate/interface/internal';
 import type { HttpRequest, HttpResponse } from './http-messages.ts';
 import { isLoopback } from '@quorate/member/assembly';
 
@@ -38,6 +39,7 @@ const preflightSeconds = 7200;
 export function httpRequestFilter(
   options: HttpRequestFilterOptions,
 ): (request: HttpRequest, response: HttpResponse) => HttpTarget {
+  checkOptionNames('httpRequestFilter', options, ['listenUrls', 'hosts', 'alwaysCheckHost', 'origins']);
   const { listenUrls, origins = [] } = options;
   const own = [hostname(), ...listenUrls.map((url) => new URL(url).hostname)];
   const hosts = new Set([...(options.hosts ?? []).map(hostNameOf), ...own].map(plainName));

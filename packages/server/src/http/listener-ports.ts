@@ -1,6 +1,7 @@
 import { lookup } from 'node:dns';
 import type { Server } from 'node:net';
 import { ConsensusError } from '@quorate/interface';
+import { checkOptionNames } from '@quorate/interface/internal';
 import { createWarningLog, listenFailure, openPorts, resolveWith } from '@quorate/links';
 import type { PortOpener, TcpAddress } from '@quorate/links';
 import { acceptTls, Certificates } from '@quorate/transport-tcp';
@@ -56,6 +57,7 @@ export async function openListenerPorts<S extends Server>(
   urls: readonly string[],
   options: ListenerPortOptions<S>,
 ): Promise<ListenerPorts<S>> {
+  checkOptionNames('openListenerPorts', options, ['createServer', 'tls', 'protocols', 'trouble']);
   if (!urls.some(hasTls)) return openAll(urls, options);
   const secure = await openAll(urls.filter(hasTls), withTls(options));
   if (urls.every(hasTls)) return secure;
