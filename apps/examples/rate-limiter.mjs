@@ -32,6 +32,9 @@ const member = await openMember({
 });
 
 const server = createServer(async (request, response) => {
+  // A web page can point its own host name at 127.0.0.1.
+  if (!/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/u.test(request.headers.host))
+    return response.writeHead(421).end('Use localhost.\n');
   const client = new URL(request.url, 'http://localhost').searchParams.get('client') ?? '';
   try {
     const isAllowed = await member.execute({ type: 'admit', client });

@@ -29,6 +29,9 @@ async function answer({ method, url }) {
 }
 
 createServer(async (request, response) => {
+  // A web page can point its own host name at 127.0.0.1.
+  if (!/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/u.test(request.headers.host))
+    return response.writeHead(421).end('Use localhost.\n');
   const [status, body] = await answer(request).catch(({ message, outcome }) => [503, { message, outcome }]);
   response.writeHead(status).end(`${JSON.stringify(body)}\n`);
 }).listen(httpPort, '127.0.0.1', () => console.log(`${name} serves http://127.0.0.1:${httpPort}`));

@@ -34,6 +34,9 @@ async function answer(request) {
 }
 
 createServer(async (request, response) => {
+  // A web page can point its own host name at 127.0.0.1.
+  if (!/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/u.test(request.headers.host))
+    return response.writeHead(421).end('Use localhost.\n');
   try {
     response.end(`${JSON.stringify(await answer(request))}\n`);
   } catch ({ code, message, outcome }) {

@@ -6,6 +6,9 @@ let highestToken = 0;
 let value = '';
 
 const server = createServer((request, response) => {
+  // A web page can point its own host name at 127.0.0.1.
+  if (!/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/u.test(request.headers.host))
+    return response.writeHead(421).end('Use localhost.\n');
   let text = '';
   request.setEncoding('utf8').on('data', (piece) => {
     text += piece;

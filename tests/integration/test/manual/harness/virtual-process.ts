@@ -83,13 +83,14 @@ export class VirtualProcess {
 
   /** Makes an HTTP request. The status is 503 while the process does not listen. */
   request(method: string, url: string, body = ''): Promise<Response> {
+    const headers = { host: 'localhost' };
     return new Promise((resolve) => {
       const response = {
         statusCode: 200,
         writeHead: (statusCode: number) => Object.assign(response, { statusCode }),
         end: (sent: string | Uint8Array) => resolve({ status: response.statusCode, body: Buffer.from(sent).toString().trim() }),
       };
-      if (this.isServing) this.#handler?.(Object.assign(Readable.from([body]), { method, url }), response);
+      if (this.isServing) this.#handler?.(Object.assign(Readable.from([body]), { method, url, headers }), response);
       else response.writeHead(503).end('');
     });
   }
