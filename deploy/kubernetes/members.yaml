@@ -54,6 +54,16 @@ spec:
         - name: member
           image: quorate:local
           args: [kv]
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: { fieldPath: metadata.namespace }
+            - name: POD
+              valueFrom:
+                fieldRef: { fieldPath: metadata.name }
+            # The names that clients in other namespaces dial. Add that of an Ingress here, because this overrides the ConfigMap.
+            - name: QUORATE_HOST_WHITELIST
+              value: quorate.$(NAMESPACE),quorate-peers.$(NAMESPACE),$(POD).quorate-peers.$(NAMESPACE)
           envFrom:
             - configMapRef: { name: quorate }
           ports:

@@ -108,6 +108,7 @@ function openHttp(
     tls: flags.clientTls,
     hosts: flags.hostWhitelist,
     alwaysCheckHost: flags.alwaysCheckHost,
+    hasLogin: () => flags.extra.get('require-sasl') === true,
     origins: flags.cors,
     observe: requestMetrics(metrics),
     health: () => context.health(),

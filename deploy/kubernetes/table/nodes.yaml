@@ -66,6 +66,15 @@ spec:
             - name: MACHINE
               valueFrom:
                 fieldRef: { fieldPath: spec.nodeName }
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: { fieldPath: metadata.namespace }
+            - name: POD
+              valueFrom:
+                fieldRef: { fieldPath: metadata.name }
+            # The names that clients in other namespaces dial. Add that of an Ingress here, because this overrides the ConfigMap.
+            - name: QUORATE_HOST_WHITELIST
+              value: quorate-table.$(NAMESPACE),quorate-table-peers.$(NAMESPACE),$(POD).quorate-table-peers.$(NAMESPACE)
           envFrom:
             - configMapRef: { name: quorate-table }
           ports:

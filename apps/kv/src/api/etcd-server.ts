@@ -132,6 +132,7 @@ export async function startEtcdServer(options: EtcdServerOptions): Promise<EtcdS
       listenUrls: options.listenUrls,
       hosts: options.hosts ?? [],
       alwaysCheckHost: options.alwaysCheckHost,
+      hasLogin: () => service.store.auth.enabled,
       origins: options.origins ?? [],
     }),
   };

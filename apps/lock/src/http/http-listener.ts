@@ -31,9 +31,9 @@ export interface HttpListener extends Listener {
 export async function openHttpListener(options: HttpListenerOptions): Promise<HttpListener> {
   const api = new LockApi({ ...options, openApi: openApiText(options.version) });
   const handlers = lockHandlers({ ...options, api, routes: [...lockApiRoutes, ...pageRoutes] });
-  const { listenUrls, hosts = [], alwaysCheckHost, origins = [], host, logger, tls } = options;
+  const { listenUrls, hosts = [], alwaysCheckHost, hasLogin, origins = [], host, logger, tls } = options;
   const { maxConnections, requestArrivesMs, maxUnsentBytes, maxArrivingBytes } = options;
-  const access = { listenUrls, hosts, alwaysCheckHost, origins, tls };
+  const access = { listenUrls, hosts, alwaysCheckHost, hasLogin, origins, tls };
   const limits = { maxConnections, requestArrivesMs, maxUnsentBytes, maxArrivingBytes };
   const listener = await openListener({ ...access, ...limits, host, logger, ...handlers }).catch((error: unknown) => {
     api.close();

@@ -78,7 +78,6 @@ const serverErrors: Readonly<Record<number, RouteResponse>> = {
   400: { description: 'the request is malformed' },
   405: { description: 'the method is not allowed; see the Allow header' },
   408: { description: 'the request did not arrive in time' },
-  421: { description: 'the Host header does not name this member' },
   417: { description: 'unsupported Expect header' },
   431: { description: 'the headers are too large' },
 };
@@ -101,6 +100,7 @@ const permissionErrors: Readonly<Record<number, RouteResponse>> = {
 export function responsesOf({ method, path, access, body, responses }: Route): Readonly<Record<number, RouteResponse>> {
   return {
     ...serverErrors,
+    ...(!/^\/(?:livez|readyz)/u.test(path) && { 421: { description: 'the Host header does not name this member' } }),
     ...(access !== 'open' && loginErrors),
     ...(access !== 'open' && (access !== 'client' || method === 'POST') && permissionErrors),
     ...(path.includes('{') && valueErrors),

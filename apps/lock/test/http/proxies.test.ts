@@ -43,8 +43,8 @@ test('a proxy may send the whole URL, and the name of the member as others know 
   const ask = (target: string, host: string): Promise<string> =>
     sendRaw(url, [`GET ${target} HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n\r\n`]);
   expect(await ask(`${url}/readyz`, 'localhost')).toMatch(/^HTTP\/1\.1 200 /u);
-  expect(await ask('/readyz', 'locks.example')).toMatch(/^HTTP\/1\.1 200 /u);
-  expect(await ask('/readyz', 'evil.example')).toMatch(/^HTTP\/1\.1 421 [^]*E_HOST/u);
+  expect(await ask('/version', 'locks.example')).toMatch(/^HTTP\/1\.1 200 /u);
+  expect(await ask('/version', 'evil.example')).toMatch(/^HTTP\/1\.1 421 [^]*E_HOST/u);
 });
 
 test.each(['/livez?verbose', '/livez/', '/readyz?verbose&exclude=data_corruption', '/health?serializable=true', '/health/?x=1'])(

@@ -18,7 +18,7 @@ let url = '';
 const answered = new Map<string, Set<number>>();
 
 beforeAll(async () => {
-  listeners = await openTestListeners(1, { requestArrivesMs: 300 });
+  listeners = await openTestListeners(1, { requestArrivesMs: 300, alwaysCheckHost: true });
   [url = ''] = listeners.urls;
 });
 afterAll(() => listeners.close());
@@ -73,7 +73,9 @@ describe('what the server answers before a route sees the request', () => {
     const nonsense = `${route.method} ${pathOf(route)}?nonsense=1 HTTP/1.1\r\nHost: a\r\n${end}`;
     if (route.forProbes === true) expect((await sendRaw(url, [nonsense])).slice(0, 12)).toBe('HTTP/1.1 200');
     else expect(await got(nonsense)).toBe('400 E_REQUEST_FORM');
-    expect(await got(`${headOf(route, 'Host: evil.example\r\n')}${end}`)).toBe('421 E_HOST');
+    const foreign = `${headOf(route, 'Host: evil.example\r\n')}${end}`;
+    if (/^\/(?:livez|readyz)/u.test(route.path)) expect((await sendRaw(url, [foreign])).slice(0, 12)).toBe('HTTP/1.1 200');
+    else expect(await got(foreign)).toBe('421 E_HOST');
     expect(await got(`PATCH ${pathOf(route)} HTTP/1.1\r\nHost: a\r\n${end}`)).toBe('405 E_METHOD');
     expect(await got(headOf(route))).toBe('408 E_SLOW');
     expect(await got(`${headOf(route)}Expect: a miracle\r\n${end}`)).toBe('417 E_EXPECTATION');

@@ -44,6 +44,7 @@ export async function openListener(context: ServerContext, version: string): Pro
     version,
     requestArrivesMs,
     monitoringOnly: true,
+    hasLogin: () => keys !== undefined,
     serve: (request, response, target) =>
       (request.method === 'POST' && target.path === '/' ? serveApi : serveCluster)(request, response, target),
     reject(response, error) {

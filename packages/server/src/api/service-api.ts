@@ -7,6 +7,7 @@ import { httpError } from '../http/http-error.ts';
 import {
   httpLimitNames,
   openHttpListener,
+  wrongHost,
   type HttpLimits,
   type HttpListener,
   type HttpListenerOptions,
@@ -17,7 +18,7 @@ import type { ServiceContext } from '../service/service-definition.ts';
 import { builtInRoutes, type BuiltInRoute } from './built-in-routes.ts';
 
 /** The options of {@link openServiceApi}. */
-export interface ServiceApiOptions extends HttpLimits, Pick<HttpListenerOptions, 'reject'> {
+export interface ServiceApiOptions extends HttpLimits, Pick<HttpListenerOptions, 'reject' | 'hasLogin'> {
   /** The `http` and `https` URLs to listen on, such as `flags.listenClientUrls`. */
   readonly listenUrls: readonly string[];
   /** The version that `/version` reports. */
@@ -79,6 +80,7 @@ export async function openServiceApi(context: ServiceContext, options: ServiceAp
     'serve',
     'reject',
     'deny',
+    'hasLogin',
     'monitoringOnly',
     'status',
     'page',
@@ -101,22 +103,24 @@ export async function openServiceApi(context: ServiceContext, options: ServiceAp
     if (isStopping && route?.level !== 'open') return reject(response, stopping, target);
     // Pages of the allowed origins may read the service's own headers.
     if (response.hasHeader('Access-Control-Allow-Origin')) response.setHeader('Access-Control-Expose-Headers', '*');
-    if (routes === undefined) return serve(request, response, target);
+    if (routes === undefined)
+      return target.only === 'probe' ? reject(response, wrongHost, target) : serve(request, response, target);
     if (route === undefined) return refuseMethod(response, routes);
     const denial = route.level === 'open' ? undefined : deny(route.level, request);
     if (denial !== undefined) return sendError(response, httpError(403, 'E_PERMISSION', denial));
     return route.serve(response, new URLSearchParams(target.query), values?.[1] ?? '');
   };
 
-  const fromFlags = {
+  const access = {
     tls: flags.clientTls,
     hosts: flags.hostWhitelist,
     alwaysCheckHost: flags.alwaysCheckHost,
+    hasLogin: options.hasLogin,
     origins: flags.cors,
   };
   const { listenUrls, maxConnections, requestArrivesMs, maxUnsentBytes, maxArrivingBytes } = options;
   const limits = { maxConnections, requestArrivesMs, maxUnsentBytes, maxArrivingBytes };
-  const listener = await openHttpListener({ listenUrls, ...limits, ...fromFlags, host, logger, serve: handle, reject });
+  const listener = await openHttpListener({ listenUrls, ...limits, ...access, host, logger, serve: handle, reject });
   return {
     urls: listener.urls,
     // The port for monitoring may be open to everyone, so nothing from there reaches the service's routes.

@@ -64,7 +64,7 @@ export function memberFlagTable(
       ...list(
         'host-whitelist',
         '',
-        "additional Host names, such as a proxy's, that HTTP listeners accept; * allows all, as listeners beyond loopback do if not set",
+        "additional Host names, such as a proxy's, that HTTP listeners accept; * allows all, as listeners beyond loopback with TLS or a login do if not set",
       ),
       placeholder: 'NAME,NAME',
     },

@@ -56,11 +56,9 @@ export interface MemberFlags {
   readonly listenNativeUrls: readonly string[];
   /** Origins of web pages that may send HTTP requests; `*` allows all. */
   readonly cors: readonly string[];
-  /**
-   * Additional host names that HTTP requests on loopback may use: those of `--host-whitelist` and of the advertised client URLs.
-   */
+  /** Additional host names that HTTP requests may use: those of `--host-whitelist` and of the advertised URLs. */
   readonly hostWhitelist: readonly string[];
-  /** True if `--host-whitelist` is set, so that listeners beyond loopback check the host name too. */
+  /** True if `--host-whitelist` is set, so that listeners with TLS or a login check the host name too. */
   readonly alwaysCheckHost?: boolean;
   readonly insecure: boolean;
   /** The TLS settings for `https` URLs and native clients; absent without TLS. */

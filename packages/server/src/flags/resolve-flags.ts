@@ -84,7 +84,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
     listenMetricsUrls: listenerUrls.listenMetrics.map(hrefOf),
     listenNativeUrls: listenerUrls.listenNative.map(hrefOf),
     cors: readOrigins(list('cors'), problems),
-    hostWhitelist: [...list('host-whitelist'), ...listenerUrls.advertiseClient.map(({ host }) => host)],
+    hostWhitelist: [...new Set([...list('host-whitelist'), ...advertisedHosts(listenerUrls)])],
     ...(list('host-whitelist').length > 0 && { alwaysCheckHost: true }),
     insecure: values.get('insecure') === true,
     given: new Set(given.values.keys()),
@@ -111,6 +111,10 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
 }
 
 const hrefOf = ({ href }: MemberUrl): string => href;
+
+function advertisedHosts({ advertiseClient, advertisePeer }: ListenerUrls): readonly string[] {
+  return [...advertiseClient, ...advertisePeer].map(({ host }) => host);
+}
 
 function logLevelOf(word: string): LogLevel {
   if (word === 'debug' || word === 'info') return 'info';

@@ -32,6 +32,7 @@ const optionNames = [
   'listenUrls',
   'hosts',
   'alwaysCheckHost',
+  'hasLogin',
   'origins',
   'host',
   'logger',
@@ -48,7 +49,10 @@ export interface HttpListenerOptions extends HttpRequestFilterOptions, HttpLimit
   readonly logger: Pick<Logger, 'warn'>;
   /** The TLS settings, required for `https` URLs. */
   readonly tls?: TlsOptions | undefined;
-  /** Handles a request. An OPTIONS request has `only: 'preflight'`. Every response emits `close`, also if its connection breaks. */
+  /**
+   * Handles a request. An OPTIONS request has `only: 'preflight'`, and one with `only: 'probe'` must get no data. Every response
+   * emits `close`, also if its connection breaks.
+   */
   readonly serve: (request: IncomingMessage, response: ServerResponse, target: HttpTarget) => void;
   /** Answers a request whose Host or Expect header is refused. Default: sends the error as JSON. */
   readonly reject?: (response: ServerResponse, error: HttpError, target?: HttpTarget) => void;
@@ -64,7 +68,8 @@ export interface HttpListener extends ServiceListener {
 
 const noHost = httpError(400, 'E_REQUEST_FORM', 'the Host header is missing. HTTP/1.1 requires it.');
 
-const wrongHost = httpError(
+/** The refusal of a foreign host name. */
+export const wrongHost: HttpError = httpError(
   421,
   'E_HOST',
   'the Host header is not a name of this member. Use localhost, an IP address or an advertised name, or add the name to --host-whitelist.',
@@ -82,8 +87,8 @@ const noExpectation = httpError(
  */
 export async function openHttpListener(options: HttpListenerOptions): Promise<HttpListener> {
   checkOptionNames('openHttpListener', options, optionNames);
-  const { serve, reject = sendError, listenUrls, hosts = [], alwaysCheckHost, origins = [] } = options;
-  const filter = httpRequestFilter({ listenUrls, hosts, alwaysCheckHost, origins });
+  const { serve, reject = sendError, listenUrls, hosts = [], alwaysCheckHost, hasLogin, origins = [] } = options;
+  const filter = httpRequestFilter({ listenUrls, hosts, alwaysCheckHost, hasLogin, origins });
   let closed: Promise<void> | undefined;
   const handle = (request: IncomingMessage, response: ServerResponse): void => {
     const target = filter(request, response);

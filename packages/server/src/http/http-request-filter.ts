@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
+import type { TLSSocket } from 'node:tls';
 import { checkOptionNames } from '@quorate/interface/internal';
 import type { HttpRequest, HttpResponse } from './http-messages.ts';
 import { isLoopback } from '@quorate/member/assembly';
@@ -8,10 +9,12 @@ import { isLoopback } from '@quorate/member/assembly';
 export interface HttpRequestFilterOptions {
   /** The URLs at which the service listens. */
   readonly listenUrls: readonly string[];
-  /** Additional host names that requests to a loopback listener may use; `*` allows any. Default none. */
+  /** Additional host names that requests may use; `*` allows any. Default none. */
   readonly hosts?: readonly string[];
-  /** If true, a listener beyond loopback refuses other host names too. Default false. */
+  /** If true, other host names are refused also with TLS or a login, and at `/health`. Default false. */
   readonly alwaysCheckHost?: boolean | undefined;
+  /** Returns true while the service refuses anonymous callers. A listener beyond loopback then accepts any host name. Default: never. */
+  readonly hasLogin?: (() => boolean) | undefined;
   /** Origins of web pages that may send requests (CORS), such as `https://app.example`; `*` allows any. Default none. */
   readonly origins?: readonly string[];
 }
@@ -23,30 +26,35 @@ export interface HttpTarget {
   readonly query: string;
   /**
    * Set if the request must not reach the service's routes. `preflight`: it is an OPTIONS request, which asks what is allowed.
-   * `host`: it names a host that is not allowed, and must be rejected.
+   * `host`: it names a host that is not allowed, and must be rejected. `probe`: it names such a host, but may get a probe's answer.
    */
-  readonly only?: 'preflight' | 'host';
+  readonly only?: 'preflight' | 'host' | 'probe';
 }
 
 const absoluteForm = /^https?:\/\/([^/?#]*)(.*)$/iu;
+// Load balancers probe under names of their own, and a probe reveals no data.
+const probePath = /^\/(?:health|(?:livez|readyz)(?:\/[a-z_]+)?)\/?$/u;
 // The longest time for which browsers cache a preflight response.
 const preflightSeconds = 7200;
 
 /**
  * Creates the filter that runs before a service's routes. It parses the request target in every form that proxies send (RFC 9112
- * §3.2), flags requests that reach a loopback listener under a foreign host name (DNS rebinding), and sets the CORS headers.
+ * §3.2), flags requests that arrive under a foreign host name (DNS rebinding), and sets the CORS headers.
  */
 export function httpRequestFilter(
   options: HttpRequestFilterOptions,
 ): (request: HttpRequest, response: HttpResponse) => HttpTarget {
-  checkOptionNames('httpRequestFilter', options, ['listenUrls', 'hosts', 'alwaysCheckHost', 'origins']);
-  const { listenUrls, origins = [] } = options;
+  checkOptionNames('httpRequestFilter', options, ['listenUrls', 'hosts', 'alwaysCheckHost', 'hasLogin', 'origins']);
+  const { listenUrls, alwaysCheckHost = false, hasLogin, origins = [] } = options;
   const own = [hostname(), ...listenUrls.map((url) => new URL(url).hostname)];
   const hosts = new Set([...(options.hosts ?? []).map(hostNameOf), ...own].map(plainName));
-  const isChecked =
-    options.alwaysCheckHost === true ||
-    listenUrls.every((url) => isLoopback({ host: new URL(url).hostname.replace(/^\[|\]$/gu, '') }));
-  const isOpen = hosts.has('*') || !isChecked;
+  const isAlwaysChecked = alwaysCheckHost || listenUrls.every((url) => isLoopback({ host: plainName(new URL(url).hostname) }));
+  // A page has neither a certificate for its own name at this listener, nor a password. The address alone proves nothing,
+  // because a container listens on all addresses even if its port is published on loopback.
+  const acceptsAnyHost = ({ socket }: HttpRequest): boolean =>
+    hosts.has('*') || (!isAlwaysChecked && ((socket as Partial<TLSSocket>).encrypted === true || hasLogin?.() === true));
+  const isProbe = ({ method }: HttpRequest, path: string): boolean =>
+    (method === 'GET' || method === 'HEAD') && probePath.test(path) && !(alwaysCheckHost && path.startsWith('/health'));
   return (request, response) => {
     const target = request.url ?? '/';
     const [, authority, rest = target] = absoluteForm.exec(target) ?? [];
@@ -54,7 +62,8 @@ export function httpRequestFilter(
     const path = mark < 0 ? rest : rest.slice(0, mark);
     const parsed = { path: path === '' ? '/' : path, query: mark < 0 ? '' : rest.slice(mark + 1) };
     const host = plainName((authority ?? request.headers.host ?? '').replace(/:\d*$/u, ''));
-    if (!isOpen && !hosts.has(host) && isForeign(host)) return { ...parsed, only: 'host' };
+    if (!hosts.has(host) && isForeign(host) && !acceptsAnyHost(request))
+      return { ...parsed, only: isProbe(request, path) ? 'probe' : 'host' };
     allowOrigin(origins, request.headers.origin, response);
     return request.method === 'OPTIONS' ? { ...parsed, only: 'preflight' } : parsed;
   };
@@ -72,10 +81,10 @@ export function isCrossSiteRequest({ method, headers }: HttpRequest, response: H
 
 /**
  * Returns true if a public web site could own this host name, which then contains a dot. A site cannot rebind IP addresses or
- * `localhost`, and `.internal` is reserved for private networks, as in `host.docker.internal`.
+ * `localhost`, and the public DNS has no names under `.internal` (Docker), `.local` (mDNS, Kubernetes) or `.svc` (Kubernetes).
  */
 function isForeign(host: string): boolean {
-  return host.includes('.') && !/\.(?:localhost|internal)$/u.test(host) && isIP(host) === 0;
+  return host.includes('.') && !/\.(?:localhost|internal|local|svc)$/u.test(host) && isIP(host) === 0;
 }
 
 /** Strips the scheme and the port, with which an entry of the list would never match. */

@@ -119,6 +119,13 @@ test('foreign host names and cross-site posts reach no route, but the origins of
   );
 });
 
+test('a foreign host name gets the probes, but no route of the service that looks like one', async () => {
+  const { send } = await open();
+  const headers = { host: 'rebound.example' };
+  expect((await send('GET /livez', headers)).status).toBe(200);
+  expect(await send('GET /livez/own', headers)).toMatchObject({ status: 421, body: expect.stringContaining('--host-whitelist') });
+});
+
 test('a third backup is refused while two are in flight', async () => {
   const { send, statuses, captures } = await open();
   for (const query of ['', '?consistency=serializable']) send(`GET /v1/backup${query}`).catch(() => undefined);

@@ -102,7 +102,7 @@ describe('flags', () => {
     ]);
     expect(flags).toMatchObject({
       cors: ['https://app.example', 'capacitor://localhost'],
-      hostWhitelist: ['lb.example', 'n1.example'],
+      hostWhitelist: ['lb.example', 'n1.example', '127.0.0.1'],
     });
     expect(flagsOf([])).toMatchObject({ cors: [], hostWhitelist: ['127.0.0.1'] });
     expect(flagsOf(['--cors=*']).cors).toEqual(['*']);

@@ -51,7 +51,9 @@ test.each([
   expect(await ask({}, { target })).toMatchObject({ path, query });
 });
 
-describe('a listener on loopback', () => {
+describe.each(['http://127.0.0.1:1', 'http://0.0.0.0:1'])('a listener at %s', (url) => {
+  const listenUrls = [url];
+
   test.each([
     ['evil.example', 'host'],
     ['evil.example:2281', 'host'],
@@ -69,16 +71,21 @@ describe('a listener on loopback', () => {
     ['member.example', undefined],
     ['host.docker.internal:2281', undefined],
     ['internal.example', 'host'],
+    ['laptop.local', undefined],
+    ['quorate.shop.svc:2379', undefined],
+    ['quorate.shop.svc.cluster.local.:2379', undefined],
+    ['quorate.svc.example', 'host'],
+    ['shop.notlocal', 'host'],
   ])('asked for %s', async (host, only) => {
-    const { only: got } = await ask({ hosts: ['Member.Example'] }, { headers: { host } });
+    const { only: got } = await ask({ listenUrls, hosts: ['Member.Example'] }, { headers: { host } });
     expect(got).toBe(only);
   });
 
   test('accepts the name of its machine, even with a domain suffix', async () => {
-    const named = vi.spyOn(os, 'hostname').mockReturnValue('Laptop.local');
+    const named = vi.spyOn(os, 'hostname').mockReturnValue('Laptop.example');
     syncBuiltinESMExports();
     const only = await Promise.all(
-      ['laptop.local:2281', 'other.local'].map(async (host) => (await ask({}, { headers: { host } })).only),
+      ['laptop.example:2281', 'other.example'].map(async (host) => (await ask({ listenUrls }, { headers: { host } })).only),
     );
     named.mockRestore();
     syncBuiltinESMExports();
@@ -90,11 +97,32 @@ describe('a listener on loopback', () => {
     expect((await ask({}, { target: 'http://localhost/', headers: { host: 'evil.example' } })).only).toBeUndefined();
   });
 
-  test('accepts every host name if configured to, or if the listener is not on loopback', async () => {
-    const headers = { host: 'evil.example' };
-    expect((await ask({ hosts: ['*'] }, { headers })).only).toBeUndefined();
-    expect((await ask({ listenUrls: ['http://0.0.0.0:1'] }, { headers })).only).toBeUndefined();
+  test('accepts every host name if configured to', async () => {
+    expect((await ask({ listenUrls, hosts: ['*'] }, { headers: { host: 'evil.example' } })).only).toBeUndefined();
   });
+
+  test.each([
+    ['GET', '/livez', 'probe'],
+    ['HEAD', '/readyz/linearizable_read?verbose', 'probe'],
+    ['GET', '/health/', 'probe'],
+    ['POST', '/health', 'host'],
+    ['GET', '/health/../v1/backup', 'host'],
+    ['GET', '/v1/kv/health', 'host'],
+    ['GET', '/metrics', 'host'],
+  ])('asked under a foreign name for %s %s', async (method, target, only) => {
+    expect((await ask({ listenUrls }, { method, target, headers: { host: 'lb.example' } })).only).toBe(only);
+  });
+});
+
+test('a login lifts the check only beyond loopback, and only without a whitelist', async () => {
+  const only = async (options: Partial<HttpRequestFilterOptions>): Promise<unknown> =>
+    (await ask({ hasLogin: () => true, ...options }, { headers: { host: 'other.example' } })).only;
+  const listenUrls = ['http://0.0.0.0:1'];
+  expect([await only({ listenUrls }), await only({}), await only({ listenUrls, alwaysCheckHost: true })]).toEqual([
+    undefined,
+    'host',
+    'host',
+  ]);
 });
 
 describe('web pages', () => {
@@ -128,7 +156,8 @@ describe('web pages', () => {
 });
 
 test.each([
-  [[], 'other.example', undefined],
+  [[], 'other.example', 'host'],
+  [['--initial-advertise-peer-urls=tcp://peer.example:2'], 'peer.example', undefined],
   [['--host-whitelist=*'], 'other.example', undefined],
   [['--host-whitelist=lb.example'], 'other.example', 'host'],
   [['--host-whitelist=lb.example'], 'lb.example', undefined],

@@ -105,6 +105,28 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
     await answers(await pod(0, { QUORATE_INITIAL_CLUSTER_STATE: 'existing' }), '/readyz');
   });
 
+  test.each([
+    ['quorate', statefulSet],
+    ['quorate-table', tableSet],
+  ])('lets clients of other namespaces dial the Services of %s, and no other name', async (name, { spec }) => {
+    const { args: [service = ''] = [], env = [] } = spec?.template.spec?.containers[0] ?? {};
+    const fields: Variables = { 'metadata.namespace': 'shop', 'metadata.name': `${name}-0` };
+    const variables: Record<string, string> = {};
+    // Kubernetes replaces only the variables that are defined further up.
+    for (const { name: key, value = '', valueFrom } of env)
+      variables[key] =
+        fields[valueFrom?.fieldRef?.fieldPath ?? ''] ??
+        value.replaceAll(/\$\((\w+)\)/gu, (whole, one: string) => variables[one] ?? whole);
+    const [peer] = await freePorts(1);
+    const pod = await enter(variables, service, `--listen-peer-urls=tcp://127.0.0.1:${peer}`);
+    await answers(pod, '/readyz');
+    const statusFor = (host: string): string =>
+      run('curl', '-s', '--noproxy', '*', '-o', '/dev/null', '-w', '%{http_code}', '-H', `Host: ${host}`, `${pod.url}/version`)
+        .output;
+    const own = [name, spec?.serviceName, `${name}-0.${spec?.serviceName}`].flatMap((one) => [`${one}.shop`, `${one}.shop.svc`]);
+    expect([...own, 'shop.example'].map(statusFor)).toEqual([...own.map(() => '200'), '421']);
+  });
+
   test('makes a cluster of the services of the compose file, which pass their health check', async () => {
     const ports = await freePorts(3);
     const started = Object.values(compose.services).map(async ({ hostname, environment, healthcheck }) => {
