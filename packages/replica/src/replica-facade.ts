@@ -70,6 +70,7 @@ export function toPromise<T = Uint8Array>(
       return;
     }
     const aborted = (): void => {
+      unlisten?.();
       reject(new ConsensusError('E_ABORTED', 'the caller stopped waiting.', hasEffects ? 'unknown' : 'not-applied'));
       onAbort?.();
     };
