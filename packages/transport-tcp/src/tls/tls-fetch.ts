@@ -19,17 +19,25 @@ export function tlsFetch(tls: TlsOptions): typeof fetch {
   const certificates = new Certificates(tls);
   const agent = new Agent({ keepAlive: true, timeout: idleMs });
   agent.createConnection = ({ host, port }) => dialTls({ host: host ?? '', port: Number(port) }, certificates);
+  let answers = 0;
   return async (input, init) => {
-    const request = new Request(input, init);
+    // A `Request` would leave a listener on the caller's signal until it is garbage-collected.
+    const request = new Request(input, init?.signal ? { ...init, signal: null } : init);
     // Prefer the caller's signal: `request.signal` stops following it once the request has been garbage-collected.
     const signal = init?.signal ?? request.signal;
     const body = request.body === null ? undefined : new Uint8Array(await request.arrayBuffer());
     const options = { agent, signal, method: request.method, headers: Object.fromEntries(request.headers) };
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      send(request.url, options, resolve)
-        .on('error', (cause) => reject(signal.aborted ? (signal.reason as Error) : new TypeError('fetch failed', { cause })))
-        .end(body);
+      const answersBefore = answers;
+      const fail = (cause: Error): void => {
+        if (!signal.aborted) return reject(new TypeError('fetch failed', { cause }));
+        // What has silenced this connection may have silenced the idle ones too, and each would cost the caller another attempt.
+        if (answers === answersBefore) for (const idle of Object.values(agent.freeSockets).flat()) idle?.destroy();
+        reject(signal.reason as Error);
+      };
+      send(request.url, options, resolve).on('error', fail).end(body);
     });
+    answers += 1;
     return responseOf(answer);
   };
 }
