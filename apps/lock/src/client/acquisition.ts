@@ -45,7 +45,6 @@ const passingRefusals: ReadonlySet<string> = new Set([
 
 /** Acquires a lock; rejects with a `LockClientError`. Only a shared lock is anything else than a `ClientLock`. */
 export async function acquireLock(parts: AcquireDependencies, given: AcquireRequest): Promise<HeldLock> {
-  pathOf(given.kind, given.name, '');
   return withinLimits(parts, given, (limits) => enter(parts, { ...given, tryOnly: limits.tryOnly }, limits));
 }
 
@@ -63,6 +62,7 @@ async function enter(parts: AcquireDependencies, wanted: AcquireRequest, limits:
   const { kind, name, joinsReaders, isSeparate, tryOnly } = wanted;
   const delayMs = Number(wanted.body['delayMs'] ?? 0);
   for (;;) {
+    signal.throwIfAborted();
     const entry = await parts.queues.enter(`${kind} ${isSeparate} ${name}`, { joinsReaders, tryOnly, signal, atDeadline });
     if ('leave' in entry) {
       const lock = await requestGrant(parts, wanted, entry, limits);
@@ -127,7 +127,17 @@ async function requestInSession(
   const both = linked([signal, session.signal]);
   try {
     const token = await poll(parts.caller, sent, { session, ticket, signal: both.signal, deadlineMs });
-    return new ClientLock({ ...parts, kind: wanted.kind, name: wanted.name, session, request, token, ticket });
+    const { caller, sessions } = parts;
+    return new ClientLock({
+      caller,
+      closing: sessions.signal,
+      kind: wanted.kind,
+      name: wanted.name,
+      session,
+      request,
+      token,
+      ticket,
+    });
   } catch (error) {
     if ((!session.check() || session.expireOn(error)) && !signal.aborted) return undefined;
     // The request number is too old: many later requests of this session finished before this one reached a member.

@@ -1,75 +1,51 @@
 import { LockClientError } from './lock-client-error.ts';
 
-export type Call = 'acquire' | 'acquireNodeLock' | 'campaign' | 'observe';
+export type Call = 'acquire' | 'withLock' | 'acquireNodeLock' | 'campaign' | 'observe';
 
 const waitOptions = ['timeoutMs', 'signal'];
+const acquireOptions = [...waitOptions, 'mode', 'permits', 'tryOnly', 'lockDelayMs', 'metadata'];
 const knownOptions: Readonly<Record<Call, readonly string[]>> = {
-  acquire: [...waitOptions, 'mode', 'permits', 'tryOnly', 'lockDelayMs', 'metadata'],
+  acquire: acquireOptions,
+  withLock: acquireOptions,
   acquireNodeLock: [...waitOptions, 'mode', 'tryOnly', 'metadata'],
   campaign: [...waitOptions, 'value', 'lockDelayMs'],
   observe: ['signal'],
 };
 /** The service checks the other options. */
-const rules: Readonly<Record<string, readonly [accepts: (value: unknown) => boolean, allowed: string, effect: string]>> = {
-  timeoutMs: [(value) => typeof value === 'number' && value >= 0, '0 or more', 'converts it to a number, or else waits no time'],
-  tryOnly: [(value) => typeof value === 'boolean', 'true or false', 'converts it to a boolean'],
-  signal: [(value) => 'aborted' in Object(value), 'an AbortSignal', 'fails'],
+const rules: Readonly<Record<string, readonly [accepts: (value: unknown) => boolean, allowed: string]>> = {
+  timeoutMs: [(value) => typeof value === 'number' && value >= 0, '0 or more'],
+  tryOnly: [(value) => typeof value === 'boolean', 'true or false'],
+  signal: [(value) => 'aborted' in Object(value), 'an AbortSignal'],
 };
-/** A program may make the same mistake with ever new names. */
-const maxWarnings = 100;
 const warned = new Set<string>();
 
-/** Returns the text under which the service knows a name, and warns if the caller probably means something else. */
-export function nameOf(call: string, given: unknown): string {
-  const name = textOf(given);
-  const mistake = mistakeIn(given, name);
-  if (mistake !== undefined) warn(`${call} got ${mistake}`);
-  return name;
-}
-
-/** Like `nameOf`, but refuses instead of warning. */
-export function strictNameOf(call: string, given: unknown): string {
-  const name = textOf(given);
-  if (mistakeIn(given, name) === undefined) return name;
-  throw new LockClientError('E_NAME', `${call} got ${kindOf(given)} as a name. Pass a string.`, 'not-applied');
-}
-
-/** A wrong option, and what the calls that only warn do with it. */
-type Problem = readonly [what: string, effect: string];
-
-/** Describes the options that a call does not know, or cannot use. */
-export function optionProblems(call: Call, options: object): readonly Problem[] {
-  const known = knownOptions[call];
-  return Object.entries(options).flatMap(([key, value]: [string, unknown]): Problem[] => {
-    if (value === undefined) return [];
-    if (!known.includes(key)) return [[`the unknown option "${key}" (known options: ${known.join(', ')})`, 'ignores it']];
-    const [accepts, allowed, effect = ''] = rules[key] ?? [];
-    const shown = typeof value === 'number' ? value : kindOf(value);
-    return accepts?.(value) === false ? [[`${shown} as ${key} (it must be ${allowed})`, effect]] : [];
-  });
-}
-
-export function warnOfOptions(call: Call, options: object): void {
-  if (typeof options !== 'object') return warn(`${call} got ${kindOf(options)} instead of an object of options, and ignores it.`);
-  for (const [what, effect] of optionProblems(call, options)) warn(`${call} got ${what}, and ${effect}.`);
-}
-
-function textOf(given: unknown): string {
-  try {
-    if (typeof given !== 'symbol') return String(given);
-  } catch {
-    // An object without a prototype has no text.
+/** Throws `E_NAME` unless a URL path can carry the name. No other type is converted, because its text may not be the lock that was meant. */
+export function checkName(call: string, name: unknown): asserts name is string {
+  if (typeof name !== 'string') {
+    const advice = Array.isArray(name) ? ' To hold several locks, give withLock a list of strings.' : '';
+    throw new LockClientError('E_NAME', `${call} got ${kindOf(name)} as a name. Pass a string.${advice}`, 'not-applied');
   }
-  throw new LockClientError('E_NAME', `${kindOf(given)} without a text cannot be a name. Pass a string.`, 'not-applied');
+  // URL parsers remove the segments "." and "..", percent-encoded or not, and half of a surrogate pair cannot be encoded as UTF-8.
+  if (['', '.', '..'].includes(name) || !name.isWellFormed()) {
+    const text = `the name ${JSON.stringify(name)} cannot be used in a URL path. Choose another name.`;
+    throw new LockClientError('E_NAME', text, 'not-applied');
+  }
 }
 
-function mistakeIn(given: unknown, name: string): string | undefined {
-  if (Array.isArray(given))
-    return 'a list as its name, and takes its items joined by commas for one name. To hold several locks, call withLock.';
-  if (typeof given === 'function') return 'a function as its name, and takes its source code for the name. Pass a string.';
-  const isMissing = given === undefined || given === null || Number.isNaN(given);
-  const hasNoText = isMissing || (typeof given === 'object' && /^\[object \w+\]$/u.test(name));
-  return hasNoText ? `${kindOf(given)} as its name, so all such calls use the one name "${name}". Pass a string.` : undefined;
+/** Throws `E_OPTIONS` for an option that the call does not know, or cannot use. */
+export function checkOptions(call: Call, options: unknown): void {
+  const refuse = (what: string): never => {
+    throw new LockClientError('E_OPTIONS', `${call} got ${what}.`, 'not-applied');
+  };
+  if (typeof options !== 'object' || options === null) return refuse(`${kindOf(options)} as its options. Pass {} for no options`);
+  const known = knownOptions[call];
+  for (const [key, value] of Object.entries(options)) {
+    if (value === undefined) continue;
+    if (!known.includes(key)) refuse(`the unknown option "${key}" (known options: ${known.join(', ')})`);
+    const [accepts, allowed] = rules[key] ?? [];
+    if (accepts?.(value) === false)
+      refuse(`${typeof value === 'number' ? value : kindOf(value)} as ${key} (it must be ${allowed})`);
+  }
 }
 
 function kindOf(value: unknown): string {
@@ -79,7 +55,7 @@ function kindOf(value: unknown): string {
 
 /** Warns once of each text. */
 export function warn(text: string): void {
-  if (warned.has(text) || warned.size >= maxWarnings) return;
+  if (warned.has(text)) return;
   warned.add(text);
   const runtime = (globalThis as { readonly process?: { emitWarning?(text: string, type: string): void } })['process'];
   // oxlint-disable-next-line no-console

@@ -16,7 +16,7 @@ export interface HeldLock {
    */
   readonly token: number;
   /**
-   * Fires when the lock is released or lost with its session, in the latter case no later than the client's own session deadline.
+   * Fires at the client's `close`, and when the lock is released or lost with its session, in the last case no later than the client's own session deadline.
    * It does not fire if an administrator force-releases the lock: `check` reveals that, and the resource detects it by the token.
    */
   readonly signal: AbortSignal;
@@ -37,6 +37,8 @@ export interface HeldLock {
 /** What a {@link ClientLock} is created from. */
 export interface ClientLockParts {
   readonly caller: EndpointCaller;
+  /** Fires at the client's `close`. The session, and so this lock, may last longer. */
+  readonly closing: AbortSignal;
   readonly kind: ResourceKind;
   readonly name: string;
   readonly session: ClientSession;
@@ -61,9 +63,17 @@ export class ClientLock implements HeldLock {
     this.name = parts.name;
     this.token = parts.token;
     this.signal = this.controller.signal;
-    this.forget = onAbort(parts.session.signal, this.lost);
-    // The session may have ended since the grant arrived, and an aborted signal does not fire again.
+    const closing = (): void => this.controller.abort(parts.closing.reason);
+    const undo = [onAbort(parts.session.signal, this.lost), onAbort(parts.closing, closing)];
+    this.forget = () => undo.forEach((one) => one());
+    // The client or the session may have ended since the grant arrived, and an aborted signal does not fire again.
+    if (parts.closing.aborted) closing();
     if (parts.session.signal.aborted) this.lost();
+  }
+
+  /** True until the release or the end of the session, even if `close` has told the holder to stop. */
+  get isHeld(): boolean {
+    return this.released === undefined && this.parts.session.check();
   }
 
   remainingMs(): number {
@@ -82,7 +92,8 @@ export class ClientLock implements HeldLock {
 
   /** Sends a request about this lock, with the holder's session and token. */
   async call(verb: string, fields: object): Promise<void> {
-    const { caller, kind, name, session, token } = this.parts;
+    const { caller, closing, kind, name, session, token } = this.parts;
+    closing.throwIfAborted();
     try {
       await caller.call({
         method: 'POST',

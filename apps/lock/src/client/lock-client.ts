@@ -1,6 +1,6 @@
 import { acquireLock, confirmGrant, type AcquireDependencies, type AcquireRequest } from './acquisition.ts';
 import { responseTimeoutMs, pathOf, type ResourceKind } from './api-path.ts';
-import { type Call, nameOf, warnOfOptions } from './arguments.ts';
+import { type Call, checkName, checkOptions } from './arguments.ts';
 import { observeLeaders, type Leader } from './election-stream.ts';
 import { EndpointCaller } from './endpoint-caller.ts';
 import type { ClientLock, HeldLock } from './held-lock.ts';
@@ -68,8 +68,10 @@ export interface LockClient {
   /** Like `check`, for a node lock. The token of a lock znode is its `czxid`, whichever client created it. */
   checkNodeLock(path: string, token: number): Promise<TokenCheck>;
   /**
-   * Ends the session, which releases all locks and cancels all waiting requests. It is idempotent. Once it resolves, the client
-   * has no background work left.
+   * Cancels all waiting calls, fires the signals of all locks and tasks, and ends the session, which releases the locks. It is idempotent.
+   *
+   * While tasks of `withLock` run, it resolves without waiting for them, and the session is renewed until the last has ended. Otherwise the
+   * client has no background work left once it resolves.
    */
   close(): Promise<void>;
   /** Calls `close`, for `await using`. */
@@ -111,6 +113,7 @@ class FetchLockClient implements LockServiceClient {
   private readonly tasks = new TaskSet();
   private readonly sessions: SessionManager;
   private readonly queues = new LocalQueues();
+  private runningTasks = 0;
   private closed: Promise<void> | undefined;
 
   constructor(options: ResolvedOptions) {
@@ -120,10 +123,11 @@ class FetchLockClient implements LockServiceClient {
   }
 
   async acquire(given: string, options: AcquireOptions = {}): Promise<HeldLock> {
+    const wish = wishOf('acquire', given, options);
     const { mode = 'exclusive', permits, lockDelayMs = 0, metadata = '', tryOnly = false } = options;
     const body = { mode, ...(permits === undefined ? {} : { permits }), delayMs: lockDelayMs, metadata };
     const how = { kind: 'locks', joinsReaders: mode === 'shared', isSeparate: mode === 'permit', tryOnly, body } as const;
-    return this.hold({ ...wishOf('acquire', given, options), ...how });
+    return this.hold({ ...wish, ...how });
   }
 
   withLock<T>(
@@ -133,19 +137,32 @@ class FetchLockClient implements LockServiceClient {
   ): Promise<T> {
     const confirm = (lock: HeldLock, { timeoutMs, signal, tryOnly = false }: AcquireOptions): Promise<boolean> =>
       confirmGrant(this.parts, { name: lock.name, timeoutMs, signal, tryOnly }, lock.token);
-    return runWithLocks({ acquire: (one, own) => this.acquire(one, own), confirm }, name, options, task);
+    const calls = { acquire: this.acquire.bind(this), keepSession: this.keepSession.bind(this), closing: this.sessions.signal };
+    return runWithLocks({ ...calls, confirm }, name, options, task);
+  }
+
+  private async keepSession<T>(run: () => Promise<T>): Promise<T> {
+    this.runningTasks += 1;
+    try {
+      return await run();
+    } finally {
+      this.runningTasks -= 1;
+      if (this.sessions.signal.aborted) await this.close();
+    }
   }
 
   async acquireNodeLock(path: string, options: NodeLockOptions = {}): Promise<HeldLock> {
+    const wish = wishOf('acquireNodeLock', path, options);
     const { mode = 'exclusive', metadata = '', tryOnly = false } = options;
     const how = { kind: 'node-locks', joinsReaders: false, isSeparate: true, tryOnly, body: { mode, metadata } } as const;
-    return this.hold({ ...wishOf('acquireNodeLock', path, options), ...how });
+    return this.hold({ ...wish, ...how });
   }
 
   async campaign(given: string, options: CampaignOptions = {}): Promise<Leadership> {
+    const wish = wishOf('campaign', given, options);
     const body = { value: options.value ?? '', delayMs: options.lockDelayMs ?? 0 };
     const how = { kind: 'elections', joinsReaders: false, isSeparate: false, tryOnly: false, body } as const;
-    const lock = (await this.hold({ ...wishOf('campaign', given, options), ...how })) as ClientLock;
+    const lock = (await this.hold({ ...wish, ...how })) as ClientLock;
     return {
       name: lock.name,
       token: lock.token,
@@ -159,7 +176,6 @@ class FetchLockClient implements LockServiceClient {
 
   async *observe(given: string, options: ObserveOptions = {}): AsyncGenerator<Leader | undefined> {
     const { name } = wishOf('observe', given, options);
-    pathOf('elections', name, 'observe');
     const scope = linked([options.signal, this.sessions.signal]);
     try {
       yield* observeLeaders({ caller: this.caller, send: this.options.fetch, name, signal: scope.signal });
@@ -176,8 +192,8 @@ class FetchLockClient implements LockServiceClient {
     return this.checkAt('node-locks', path, token);
   }
 
-  private async checkAt(kind: ResourceKind, given: string, token: number): Promise<TokenCheck> {
-    const name = nameOf('check', given);
+  private async checkAt(kind: ResourceKind, name: string, token: number): Promise<TokenCheck> {
+    checkName('check', name);
     const untilMs = monotonicMs() + responseTimeoutMs;
     const { body } = await this.caller.call({
       method: 'GET',
@@ -190,6 +206,9 @@ class FetchLockClient implements LockServiceClient {
   }
 
   close(): Promise<void> {
+    this.sessions.stop();
+    // A task may be the caller, so waiting for the tasks could take for ever. The last one calls `close` again.
+    if (this.runningTasks > 0) return Promise.resolve();
     this.closed ??= this.sessions
       .close()
       .then(() => this.tasks.settled())
@@ -215,6 +234,7 @@ function wishOf(
   name: unknown,
   options: Pick<AcquireOptions, 'timeoutMs' | 'signal'>,
 ): Pick<AcquireRequest, 'name' | 'timeoutMs' | 'signal'> {
-  warnOfOptions(call, options);
-  return { name: nameOf(call, name), timeoutMs: options.timeoutMs, signal: options.signal };
+  checkName(call, name);
+  checkOptions(call, options);
+  return { name, timeoutMs: options.timeoutMs, signal: options.signal };
 }

@@ -1,4 +1,5 @@
 import { withoutPasswords } from './api-path.ts';
+import { defaultFetch } from './default-fetch.ts';
 
 /** The options of {@link lockClient}. */
 export interface LockClientOptions {
@@ -25,7 +26,10 @@ export interface LockClientOptions {
    * Called when the session is in jeopardy, safe again, or expired. An error that it throws is rethrown as an uncaught exception.
    */
   readonly onEvent?: (event: LockClientEvent) => void;
-  /** The function that sends HTTP requests. Default: the global `fetch`. */
+  /**
+   * The function that sends HTTP requests. It should speak HTTP/1.1, so that a repeated request takes another connection. Default: the global
+   * `fetch`, which in Node sends `https` requests through `https.globalAgent`.
+   */
   readonly fetch?: typeof fetch;
 }
 
@@ -100,8 +104,8 @@ export function resolveOptions(options: LockClientOptions): ResolvedOptions {
   const ttlMs = options.ttlMs ?? 10_000;
   const name = options.name ?? '';
   const endpoints = options.endpoints.map((url) => url.replace(/\/+$/u, ''));
-  // `fetch` is wrapped in a function, because browsers throw if it is called as a method of another object.
-  const send = withLogin(options.fetch ?? ((input, init) => fetch(input, init)), options);
+  const own = options.fetch === globalThis.fetch ? undefined : options.fetch;
+  const send = withLogin(own ?? defaultFetch, options);
   const onEvent = (event: LockClientEvent): void => {
     try {
       options.onEvent?.(event);

@@ -40,12 +40,15 @@ export class SessionManager {
     return unlessAborted((this.opening ??= this.open()), signal);
   }
 
-  /** Ends the session. If no member can be reached, its locks stay held until the session expires. */
+  /** Fires `signal`, which ends all calls and tells all holders to stop. The session is still renewed. */
+  stop(): void {
+    this.closing.abort(new LockClientError('E_CLOSED', 'the client is closed. Create a new one with lockClient().', 'unknown'));
+  }
+
+  /** Ends the session after `stop`. If no member can be reached, its locks stay held until the session expires. */
   async close(): Promise<void> {
-    const reason = new LockClientError('E_CLOSED', 'the client is closed. Create a new one with lockClient().', 'unknown');
-    this.closing.abort(reason);
     const { session } = this;
-    if (session?.check() === true) await this.endSession(session, reason);
+    if (session?.check() === true) await this.endSession(session, this.signal.reason as LockClientError);
   }
 
   private async endSession(session: ClientSession, reason: LockClientError): Promise<void> {

@@ -40,7 +40,7 @@ export class SharedHold {
     const own = linked([lock.signal]);
     let released: Promise<boolean> | undefined;
     const releaseOnce = (): Promise<boolean> => {
-      const isHeld = lock.remainingMs() > 0;
+      const { isHeld } = lock;
       own.abort(releasedError());
       own.unlink();
       if (--this.readers === 0) return lock.release();

@@ -6,23 +6,28 @@ export function monotonicMs(): number {
 /** The longest delay that `setTimeout` supports. */
 export const maxTimerMs = 0x7fffffff;
 
-const listeners = new WeakMap<AbortSignal, Set<() => void>>();
+const listeners = new WeakMap<AbortSignal, { readonly all: Set<() => void>; readonly fire: () => void }>();
 
 /**
  * Calls `run` when the signal fires, and returns a function that unregisters it. All callbacks of a signal share one event
- * listener, because Node warns of a leak when a signal has many listeners.
+ * listener, because Node warns of a leak when a signal has many listeners. The listener goes with the last callback, because Node never
+ * collects a signal of `AbortSignal.any` that has one.
  */
 export function onAbort(signal: AbortSignal, run: () => void): () => void {
-  const present = listeners.get(signal);
-  const all = present ?? new Set();
-  if (present === undefined) {
-    listeners.set(signal, all);
-    signal.addEventListener('abort', () => {
+  let shared = listeners.get(signal);
+  if (shared === undefined) {
+    const all = new Set<() => void>();
+    const fire = (): void => {
       for (const one of all) if (all.delete(one)) one();
-    });
+    };
+    listeners.set(signal, (shared = { all, fire }));
   }
+  const { all, fire } = shared;
+  if (all.size === 0) signal.addEventListener('abort', fire, { once: true });
   all.add(run);
-  return () => void all.delete(run);
+  return () => {
+    if (all.delete(run) && all.size === 0) signal.removeEventListener('abort', fire);
+  };
 }
 
 /** Like `setTimeout`, but the timer does not keep the process alive. */

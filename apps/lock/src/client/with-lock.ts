@@ -1,4 +1,4 @@
-import { optionProblems, strictNameOf } from './arguments.ts';
+import { checkName, checkOptions } from './arguments.ts';
 import type { HeldLock } from './held-lock.ts';
 import { LockClientError } from './lock-client-error.ts';
 import type { AcquireOptions } from './options.ts';
@@ -10,7 +10,7 @@ export interface LockGrant {
   readonly token: number;
   /** The token of each name, for `check`. */
   readonly tokens: Readonly<Record<string, number>>;
-  /** Fires when a lock is lost, and after the task. */
+  /** Fires when a lock is lost, at the client's `close`, and after the task. */
   readonly signal: AbortSignal;
 }
 
@@ -19,6 +19,10 @@ interface LockCalls {
   acquire(name: string, options: AcquireOptions): Promise<HeldLock>;
   /** Asks the service whether a lock is still held. */
   confirm(lock: HeldLock, options: AcquireOptions): Promise<boolean>;
+  /** Fires at the client's `close`. */
+  readonly closing: AbortSignal;
+  /** Keeps `close` from ending the session until `run` has settled. */
+  keepSession<T>(run: () => Promise<T>): Promise<T>;
 }
 
 /** Implements `withLock`. */
@@ -28,16 +32,23 @@ export async function runWithLocks<T>(
   options: AcquireOptions,
   task: (grant: LockGrant) => T | PromiseLike<T>,
 ): Promise<T> {
+  const listed: readonly unknown[] = Array.isArray(given) ? given : [given];
   // All callers take their names in one order, so none can wait for a name while it holds a later one.
-  const names = [...new Set((Array.isArray(given) ? given : [given]).map((name) => strictNameOf('withLock', name)))].toSorted();
+  const names = Array.from(new Set(listed), (name) => (checkName('withLock', name), name)).toSorted();
   if (names.length === 0) throw new LockClientError('E_NAME', 'withLock got no name. Pass at least one.', 'not-applied');
-  const isWellFormed = typeof options === 'object' && options !== null && typeof task === 'function';
-  const problem = isWellFormed
-    ? optionProblems('acquire', options)[0]?.[0]
-    : 'other arguments than (name, options, task). Pass {} for no options';
-  if (problem !== undefined) throw new LockClientError('E_OPTIONS', `withLock got ${problem}.`, 'not-applied');
+  if (typeof task !== 'function') {
+    const text = 'withLock got other arguments than (name, options, task). Pass {} for no options.';
+    throw new LockClientError('E_OPTIONS', text, 'not-applied');
+  }
+  checkOptions('withLock', options);
 
   const locks = await acquireAll(calls, names, options);
+  // A `close` since the last grant has seen no task, and may be ending the session.
+  calls.closing.throwIfAborted();
+  return calls.keepSession(() => runTask(locks, task));
+}
+
+async function runTask<T>(locks: readonly HeldLock[], task: (grant: LockGrant) => T | PromiseLike<T>): Promise<T> {
   const scope = linked(locks.map(({ signal }) => signal));
   const tokens = Object.fromEntries(locks.map(({ name, token }) => [name, token]));
   const run = async (): Promise<T> => task({ token: Math.max(...Object.values(tokens)), tokens, signal: scope.signal });

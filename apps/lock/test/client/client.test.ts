@@ -394,10 +394,11 @@ test('the client imports nothing from outside its folder', () => {
   const folder = new URL('../../src/client/', import.meta.url);
   for (const file of readdirSync(folder)) {
     const text = readFileSync(new URL(file, folder), 'utf8');
-    expect(text.match(/from '(?!\.\/)[^']*'/u), file).toBeNull();
+    expect(text.replaceAll(/^import type .*$/gmu, '').match(/from '(?!\.\/)[^']*'/u), file).toBeNull();
     expect(text.match(/\b(Buffer|process|require|setImmediate|__dirname)\b/u)?.[0] ?? 'nothing', file).toMatch(
       /nothing|process/u,
     );
-    expect(text.match(/\bprocess\.\w+/u), file).toBeNull();
+    // The default `fetch` asks Node for its modules, once it has seen that it runs there.
+    expect(text.match(/\bprocess\.\w+/gu), file).toEqual(file === 'default-fetch.ts' ? ['process.getBuiltinModule'] : null);
   }
 });

@@ -112,34 +112,23 @@ test('with no time to wait, a call takes what is free', async () => {
   expect(await Promise.all([...calls(one), ...calls(other)])).toEqual(times(6, () => 'E_TIMEOUT'));
 });
 
-test('names with one text are one lock, and doubtful arguments cause one warning each', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+test('every call refuses a name that is not one, and a wrong option, before it sends anything', async () => {
   const client = world.client();
-  const take = (name: unknown, more = {}) => codeOf(client.acquire(name as string, { tryOnly: true, ...more }));
-  for (const [first, second] of [
-    [42, '42'],
-    [{ toString: () => 'id' }, 'id'],
-    [
-      ['a', 'b'],
-      ['a', 'b'],
-    ],
-    [undefined, 'undefined'],
-    [{}, { a: 1 }],
-  ])
-    expect([await take(first), await take(second)]).toEqual(['ok', 'E_LOCK_HELD']);
-  expect([await take('t', { timeout: 5 }), await take(Symbol('s')), await take(Object.create(null))]).toEqual([
-    'ok',
-    'E_NAME',
-    'E_NAME',
-  ]);
-  const expected = [
-    'joined by commas',
-    'got undefined as its name, so all such calls use the one name "undefined"',
-    'the one name "[object Object]"',
-    '"timeout"',
+  const withOptions = (name: never, options: never): Promise<unknown>[] => [
+    client.acquire(name, options),
+    client.acquireNodeLock(name, options),
+    client.campaign(name, options),
+    client.observe(name, options)[Symbol.asyncIterator]().next(),
+    client.withLock(['!first', name], options, () => undefined),
   ];
-  expect(warn.mock.calls.map(([text]) => text)).toEqual(expected.map((part) => expect.stringContaining(part)));
-  warn.mockRestore();
+  const others = [['a', 'b'], ['a'], 42, 42n, true, undefined, null, {}, { toString: () => 'id' }, Symbol('s'), pause];
+  for (const name of [...others, '', '.', '..', 'a\uD800'] as never[]) {
+    const calls = [...withOptions(name, {} as never), client.check(name, 1), client.checkNodeLock(name, 1)];
+    expect(await Promise.all(calls.map(codeOf))).toEqual(times(7, () => 'E_NAME'));
+  }
+  for (const options of [{ lockDelay: 5 }, { timeoutMs: '5' }, { tryOnly: 'false' }, { signal: {} }, 'b', null] as never[])
+    expect(await Promise.all(withOptions('/a' as never, options).map(codeOf))).toEqual(times(5, () => 'E_OPTIONS'));
+  expect(world.sent).toEqual([]);
 });
 
 describe('a silent member', () => {
