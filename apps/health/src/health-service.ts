@@ -45,6 +45,10 @@ export function healthService(): ServiceDefinition {
       listenPeerUrls: 'tcp://127.0.0.1:8300',
       clientSchemes: ['http', 'https', 'dns', 'redis', 'rediss'],
       readOnlySchemes: ['dns'],
+      login: {
+        isRequired: (scheme, flags) => readSettings(flags, []).access.requiresLogin(scheme === 'rediss' ? 'sentinel' : 'http'),
+        advice: "Set --token-file for Consul's API, and requirepass in --sentinel-config for Sentinel's port",
+      },
       // A native client could submit commands that no listener has validated or authorised.
       nativeClients: false,
     },

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Metrics, ServiceContext, ServiceDefinition, ServiceListener, StateMachineContext } from '@quorate/server/service';
 import { requestTimeoutOf } from '@quorate/server/internal';
+import { gatedUrls } from './api/auth/login-gate.ts';
 import { storeClientGuard } from './api/auth/store-client-guard.ts';
 import { publishMember } from './api/cluster/member-publisher.ts';
 import { schemeRecord } from './api/cluster/peer-url-schemes.ts';
@@ -49,6 +50,8 @@ export function kvService(): ServiceDefinition {
       // The wildcard opens only probes and metrics, which contain no secrets. The gateway serves only origins that are listed
       // explicitly.
       cors: '*',
+      // Until authentication is enabled, the listeners beyond loopback refuse all calls.
+      login: { isRequired: (_, { insecure }) => !insecure },
     },
     extraFlags: kvFlags,
     importer: etcdImporter,
@@ -61,9 +64,10 @@ export function kvService(): ServiceDefinition {
     backup: storeBackups,
     // The store raises etcd's NOSPACE alarm at the same limit.
     limitsOwnMemory: true,
-    createClientGuard: ({ metrics }) => {
+    createClientGuard: ({ metrics, flags }) => {
+      const isGated = gatedUrls(flags.listenNativeUrls, flags).length > 0;
       const machine = machines.get(metrics);
-      return machine instanceof StoreMachine ? storeClientGuard(machine, () => serviceOf(machine)) : undefined;
+      return machine instanceof StoreMachine ? storeClientGuard(machine, () => serviceOf(machine), isGated) : undefined;
     },
     observeSyncs: ({ metrics }) => syncDurations(metrics),
     openDoors: (context) => startServer(context, machines.get(context.metrics)),
@@ -86,6 +90,7 @@ async function startServer(context: ServiceContext, machine: KvStateMachine | un
     version: etcdVersion,
     observe: callMetrics(metrics),
     listenUrls: flags.listenClientUrls,
+    gatedUrls: gatedUrls(flags.listenClientUrls, flags),
     tls: flags.clientTls,
     hosts: flags.hostWhitelist,
     alwaysCheckHost: flags.alwaysCheckHost,
@@ -100,6 +105,9 @@ async function startServer(context: ServiceContext, machine: KvStateMachine | un
   const service = machine instanceof StoreMachine ? serviceOf(machine) : undefined;
   reportLimits(context, service);
   logger.info('serving clients', { urls: server.urls.join(',') });
+  if (service?.store.auth.enabled !== true)
+    for (const url of gatedUrls([...flags.listenClientUrls, ...flags.listenNativeUrls], flags))
+      logger.info(`${url} refuses calls for as long as authentication is not enabled`);
   const attributes = { name: self.name, clientUrls: flags.advertiseClientUrls };
   const ownHttpsUrls = flags.httpsPeerUrls?.filter((url) =>
     flags.initialAdvertisePeerUrls.includes(url.replace('https:', 'tcp:')),

@@ -6,6 +6,7 @@ import type { Counter, ServiceListener, MemberFlags, Metrics, ServiceContext, Se
 import { prefixedGauge, requestTimeoutOf } from '@quorate/server/internal';
 import { createAuthenticator, type Authenticator } from './access/authenticator.ts';
 import { lockClientGuard } from './access/native-guard.ts';
+import { isAuthenticationOn } from './access/policy.ts';
 import { lockBackup, restoreMarginFlag } from './backup/backup-definition.ts';
 import { openHttpListener, type HttpListener } from './http/http-listener.ts';
 import { hidesTree } from './http/tree-access.ts';
@@ -47,6 +48,11 @@ export function lockService(): ServiceDefinition {
       listenApiUrls: 'http://127.0.0.1:2281',
       listenPeerUrls: 'tcp://127.0.0.1:2888',
       clientSchemes: ['zk', 'zks'],
+      // --super-digest alone is no login, because anonymous clients are admitted beside the administrator.
+      login: {
+        isRequired: (_, { extra }) => extra.get('require-sasl') === true,
+        advice: 'Set --require-sasl and --sasl-users-file',
+      },
     },
     extraFlags: [...zooKeeperFlags, restoreMarginFlag],
     backup: lockBackup,
@@ -64,8 +70,11 @@ export function lockService(): ServiceDefinition {
       return (machine = withRestoreCallback(lockStateMachine({ reapMs, restoreMargin }), () => listener?.restored()));
     },
     createClientGuard: ({ flags }) => {
-      const authenticator = machine && authenticatorOf(flags, machine);
-      return machine && authenticator && lockClientGuard({ authenticator, machine, running: () => running });
+      const checksUsers = isAuthenticationOn(zooKeeperSettings(flags, 0));
+      return (
+        machine &&
+        lockClientGuard({ authenticator: authenticatorOf(flags, machine), checksUsers, machine, running: () => running })
+      );
     },
     openDoors: async (context) => {
       running = context;
@@ -95,7 +104,7 @@ function openHttp(
   return openHttpListener({
     replica,
     machine,
-    authenticator: authenticatorOf(flags, machine),
+    authenticator: isAuthenticationOn(zooKeeperSettings(flags, 0)) ? authenticatorOf(flags, machine) : undefined,
     hidesTree: hidesTree(flags),
     host,
     logger,
@@ -116,7 +125,7 @@ function openHttp(
   });
 }
 
-function authenticatorOf(flags: MemberFlags, machine: LockStateMachine): Authenticator | undefined {
+function authenticatorOf(flags: MemberFlags, machine: LockStateMachine): Authenticator {
   const users = saslUsers(flags);
   return createAuthenticator(zooKeeperSettings(flags, 0), typeof users === 'object' ? users : new Map(), machine);
 }

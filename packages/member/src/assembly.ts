@@ -8,7 +8,7 @@
 // Options.
 export { memberOptionRules, resolveDefinition, resolveMemberOptions } from './options/member-options.ts';
 export type { Definition, MemberDefaults, ResolvedOptions } from './options/member-options.ts';
-export { clusterOf, peerUrlOf, urlProblems, urlRulesOf, usage } from './options/member-addresses.ts';
+export { clusterOf, openUrlsOf, peerUrlOf, urlProblems, urlRulesOf, usage } from './options/member-addresses.ts';
 export type { UrlRules } from './options/member-addresses.ts';
 export { isLoopback, isSecure, isWildcard, parseMemberUrl, peerSchemes } from './options/member-url.ts';
 export type { MemberUrl } from './options/member-url.ts';

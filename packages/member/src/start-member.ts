@@ -12,7 +12,6 @@ import { MemberStart } from './bootstrap/member-start.ts';
 import type { StartPlan } from './bootstrap/member-start.ts';
 import { observeReplica } from './changes/observe-replica.ts';
 import type { Observers } from './changes/observe-replica.ts';
-import { emitWarning } from './errors/emit-warning.ts';
 import { orThrow, throwLater } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';
 import { processWarnings } from './errors/process-warnings.ts';
@@ -20,7 +19,7 @@ import { memberOf } from './member.ts';
 import type { Member } from './member.ts';
 import { operatorCalls } from './operator-calls.ts';
 import { joinRulesOf, joinSettingsOf } from './options/join-options.ts';
-import { clusterOf, exposureWarning, peerUrlOf, urlRulesOf, usage } from './options/member-addresses.ts';
+import { checkExposure, clusterOf, peerUrlOf, urlRulesOf, usage } from './options/member-addresses.ts';
 import type { UrlRules } from './options/member-addresses.ts';
 import type { ResolvedOptions } from './options/member-options.ts';
 import { withRepairAdvice } from './repair/repair-options.ts';
@@ -70,18 +69,13 @@ async function startMachine<M>(
   const { host, core, transport, clientTransport, storage, token } = options;
   const { checks, urlRules = urlRulesOf(transport, options.insecure) } = platform;
   const { cluster, own } = clusterOf(options, urlRules);
+  checkExposure(options);
   const codec = codecOf(options);
   const onEvent = eventHandlerOf(options, () => start.selfRepair);
   const report = (text: string): void => onEvent({ type: 'log', level: 'warn', text, peer: undefined });
   const join = joinSettingsOf(options, own, stateMachine, urlRules);
   const joinTransport = joinTransportOf(options, join !== undefined, platform);
   const request = { ...own, token, cluster, storage, host, checks, join, joinTransport, report, onMachineName: plain?.adoptName };
-  for (const option of options.insecure ? [] : (['transport', 'clientTransport'] as const)) {
-    const warning = exposureWarning(option, options[option]);
-    if (warning === undefined) continue;
-    if (options.onEvent !== undefined) report(warning);
-    emitWarning(warning);
-  }
   let observers: Observers | undefined;
   const start: MemberStart<M> = new MemberStart({
     request,

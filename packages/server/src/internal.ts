@@ -40,3 +40,4 @@ export { httpProtocolCommand, protocolCommand, type AskForProtocol } from './cli
 export { bodyProgressBytes, timeOutStalledBodies } from './http/body-timeout.ts';
 export { writableFolderAdvice } from './offline/writable-folder.ts';
 export { gauge, prefixedGauge } from '@quorate/member/internal';
+export { isLoopback, isWildcard } from '@quorate/member/assembly';

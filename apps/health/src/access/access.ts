@@ -51,6 +51,11 @@ export class Access {
     return "send the requirepass of the member's --sentinel-config as a bearer token, or as the password of a Basic login.";
   }
 
+  /** True if every call at this port needs a secret. At Sentinel's port, tokens protect only the privileged calls. */
+  requiresLogin(port: 'http' | 'sentinel'): boolean {
+    return port === 'http' ? this.#tokens.length > 0 : this.#password !== undefined;
+  }
+
   /** True if Sentinel's port has a secret with which a client can log in. */
   get hasLogin(): boolean {
     return this.#password !== undefined || this.#tokens.length > 0;

@@ -41,6 +41,8 @@ export interface EtcdServiceOptions {
   readonly genesis: Config;
   /** Peer URLs that MemberList shows with `https`, unless the cluster has recorded another scheme for them. Default: none. */
   readonly httpsPeerUrls?: readonly string[] | undefined;
+  /** The listen URLs that refuse all calls but probes while authentication is disabled. Default: none. */
+  readonly gatedUrls?: readonly string[] | undefined;
   /** The maximum size of a request that changes the store. Larger ones fail with etcd's "request is too large". */
   readonly maxRequestBytes: number;
   /** The server-side timeout of a request. etcd uses 5 s plus two election timeouts. */

@@ -141,6 +141,7 @@ export async function startEtcdServer(options: EtcdServerOptions): Promise<EtcdS
   const onConnection = (socket: Socket): void => {
     if (sockets.size >= service.settings.maxConnections) return void socket.destroy();
     sockets.add(socket);
+    service.credentials.gate.accept(socket);
     traffic.watch(socket);
     socket.on('close', () => sockets.delete(socket));
     sniff(socket, {

@@ -4,7 +4,7 @@ import type { AnswerStream, Done } from '@quorate/replica';
 import { processMemory } from '@quorate/server/service';
 import { HeaderWriter } from '../grpc/grpc-frame.ts';
 import type { RpcCall, RpcServer, RpcStream } from '../grpc/rpc-server.ts';
-import { Code, rpcStatus, type RpcStatus } from '../grpc/rpc-status.ts';
+import { Code, rpcStatus, statusOf, type RpcStatus } from '../grpc/rpc-status.ts';
 import { memoryLimits, type MemoryLimits } from '../space/memory-limits.ts';
 import { SpaceGuard } from '../space/space-guard.ts';
 import { asUser } from '../store/auth/auth-table.ts';
@@ -16,6 +16,7 @@ import { isWide } from '../store/operations/wide-txn.ts';
 import { Status } from '../store/status.ts';
 import { defaultStepSize } from '../store/step-size.ts';
 import { Credentials } from './auth/credentials.ts';
+import { closedListener } from './auth/login-gate.ts';
 import { BackgroundTasks } from './background-tasks.ts';
 import type { MemberContext, QueryBodyCallback, UserCall } from './context.ts';
 import { consensusFailure, etcdErrors, storeErrors, storeFailure } from './etcd-errors.ts';
@@ -23,7 +24,7 @@ import { defaultEtcdSettings } from './etcd-settings.ts';
 import type { EtcdSettings } from './etcd-settings.ts';
 import { FairShare } from './fair-share.ts';
 import { RenewalBatcher } from './lease/renewal-batcher.ts';
-import { LocalCall } from './local-call.ts';
+import { catchUp, LocalCall } from './local-call.ts';
 import { OpenStreams } from './open-streams.ts';
 import { needsMachine, routes, streamRoutes, withoutCredentials, writeMethods } from './routes.ts';
 import type { ApiContext } from './routes.ts';
@@ -200,6 +201,7 @@ export class EtcdService implements ApiContext {
   }
 
   send(stream: RpcStream, revision: number, chunks: readonly Uint8Array[]): void {
+    if (this.credentials.gate.refuses(stream)) return stream.end(closedListener);
     this.refreshTerm();
     let bytes = 0;
     for (const chunk of chunks) bytes += chunk.length;
@@ -247,9 +249,19 @@ export class EtcdService implements ApiContext {
         (failure) => (failure === undefined ? this.handle(call) : this.fail(call, failure)),
         call.deadlineMs,
       );
+    const { gate } = this.credentials;
+    // A member that lags may not have applied `auth enable` yet.
+    if (gate.refuses(call))
+      return void catchUp(this).then(
+        () => (gate.refuses(call) ? this.fail(call, closedListener) : this.handle(call)),
+        (error: unknown) => this.fail(call, statusOf(error)),
+      );
     if (!this.store.auth.enabled || call.principal !== undefined || withoutCredentials.has(call.path)) return route(this, call);
     return this.credentials.identify(call, (failure, principal) => {
       if (failure !== undefined) return this.fail(call, failure);
+      // The state machine would admit an anonymous request that follows `auth disable` in the log.
+      if (principal === undefined && gate.guards(call) && !call.path.endsWith('/AuthStatus'))
+        return this.fail(call, storeErrors[Status.userEmpty]);
       call.principal = principal;
       return route(this, call);
     });

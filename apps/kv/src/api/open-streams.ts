@@ -1,7 +1,9 @@
 import { invariant } from '@quorate/interface';
 import type { RpcStream } from '../grpc/rpc-server.ts';
-import type { RpcStatus } from '../grpc/rpc-status.ts';
+import { Code, rpcStatus, statusOf, type RpcStatus } from '../grpc/rpc-status.ts';
+import { closedListener } from './auth/login-gate.ts';
 import { etcdErrors } from './etcd-errors.ts';
+import { catchUp } from './local-call.ts';
 import type { StreamRoute } from './route.ts';
 import { streamRoutes } from './routes.ts';
 import type { ApiContext } from './routes.ts';
@@ -14,6 +16,7 @@ interface StreamsContext extends ApiContext {
 
 // The same limit as in etcd.
 const electionsWithoutLeader = 3;
+const hasCaughtUp = rpcStatus(Code.unavailable, 'this member has only now applied "auth enable". Try again');
 
 /**
  * Tracks the open streams of a member. It enforces the stream limit, and closes streams on shutdown or after the leader is lost.
@@ -22,6 +25,7 @@ export class OpenStreams {
   private readonly service: StreamsContext;
   private readonly streams = new Map<RpcStream, ReturnType<StreamRoute>>();
   private leaderlessSinceMs = Infinity;
+  private wasAuthEnabled = true;
 
   constructor(service: StreamsContext) {
     this.service = service;
@@ -35,10 +39,19 @@ export class OpenStreams {
     const { service, streams } = this;
     const route = streamRoutes.get(stream.path);
     invariant(route !== undefined, 'a stream is opened only for a method that has a route');
-    const refusal = this.refusalOf(stream);
-    if (refusal !== undefined) {
+    const refuse = (refusal: RpcStatus): void => {
       service.options.observe(stream.path, refusal.code);
-      return stream.end(refusal);
+      stream.end(refusal);
+    };
+    const refusal = this.refusalOf(stream);
+    if (refusal !== undefined) return refuse(refusal);
+    const { gate } = service.credentials;
+    if (gate.refuses(stream)) {
+      stream.pause();
+      // Clients give up after `closedListener`, so a member that merely lags must not send it.
+      return void catchUp(service)
+        .then(() => (gate.refuses(stream) ? closedListener : hasCaughtUp), statusOf)
+        .then(refuse);
     }
     const listener = route(service, stream);
     streams.set(stream, listener);
@@ -57,9 +70,13 @@ export class OpenStreams {
 
   /**
    * Closes the streams that require a leader after three election timeouts without one. Otherwise watchers at a partitioned
-   * member would wait while other members have new events.
+   * member would wait while other members have new events. After `auth disable`, closes those of the listeners beyond loopback.
    */
   tick(now: number, hasLeader: boolean): void {
+    const { credentials, store } = this.service;
+    if (this.wasAuthEnabled && !store.auth.enabled)
+      for (const stream of this.streams.keys()) if (credentials.gate.refuses(stream)) stream.end(closedListener);
+    this.wasAuthEnabled = store.auth.enabled;
     this.leaderlessSinceMs = hasLeader ? Infinity : Math.min(this.leaderlessSinceMs, now);
     if (now - this.leaderlessSinceMs < electionsWithoutLeader * this.service.settings.electionTimeoutMs) return;
     for (const stream of this.streams.keys()) if (stream.requiresLeader) stream.end(etcdErrors.noLeader);

@@ -73,6 +73,10 @@ export class StreamingCall implements RpcStream, BudgetedStream {
     return this.connection?.commonName;
   }
 
+  get socket(): RpcStream['socket'] {
+    return this.connection?.socket;
+  }
+
   get isFull(): boolean {
     const isFull =
       this.isOver || this.stream.isClosed || this.stream.unsentBytes >= fullBytes || !this.owner.budget.hasRoomFor(this);

@@ -2,7 +2,7 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import type { Identity } from '../jute/records.ts';
 import type { LockStateMachine } from '../machine/lock-state-machine.ts';
 import { superuser } from '../machine/znodes/acl.ts';
-import { AccessPolicy, isAuthenticationOn, type AccessSettings, type Denial } from './policy.ts';
+import { AccessPolicy, type AccessSettings, type Denial } from './policy.ts';
 
 /** Checks the logins and permissions of callers, for the HTTP API and the native client port. */
 export interface Authenticator {
@@ -19,16 +19,12 @@ export const wrongPassword: Denial = {
   text: 'the user name or the password is wrong. Check both and log in again.',
 };
 
-/**
- * Creates the authenticator, or returns undefined if authentication is off. `users` maps the names in `--sasl-users-file` to
- * their passwords.
- */
+/** Creates the authenticator. `users` maps the names in `--sasl-users-file` to their passwords. */
 export function createAuthenticator(
   settings: AccessSettings,
   users: ReadonlyMap<string, string>,
   machine: Pick<LockStateMachine, 'tree' | 'attachments' | 'sessions'>,
-): Authenticator | undefined {
-  if (!isAuthenticationOn(settings)) return undefined;
+): Authenticator {
   return {
     policy: new AccessPolicy(settings, machine, (text) => sha256(text).toString('base64')),
     logIn(user, password) {

@@ -17,6 +17,8 @@ import type { Access } from './policy.ts';
 /** Dependencies of the access checks on the native client port. */
 export interface LockGuardOptions {
   readonly authenticator: Authenticator;
+  /** False if authentication is off. ACLs still apply then, and so does the rule that only members send internal commands. */
+  readonly checksUsers: boolean;
   readonly machine: Pick<LockStateMachine, 'sessions'>;
   /** Returns the running replica and its host, or undefined until the member has started. */
   readonly running: () => Running | undefined;
@@ -61,11 +63,11 @@ class LockAccess implements ClientAccess {
     return done(denied(token === '' ? wrongPassword : noTokens));
   }
 
-  identify(): string | ConsensusError {
+  identify(): string | true | ConsensusError {
     const running = this.options.running();
     if (running === undefined) return notReady;
     this.known ??= this.describe(running);
-    return this.known.refusal('client') ?? this.known.owner;
+    return this.known.refusal('client') ?? (this.options.checksUsers ? this.known.owner || 'anonymous' : true);
   }
 
   check(request: Uint8Array, kind: 'command' | 'query'): Uint8Array | ConsensusError {
@@ -74,16 +76,16 @@ class LockAccess implements ClientAccess {
   }
 
   private describe(running: Running): NativeCaller {
-    const { policy } = this.options.authenticator;
+    const policy = this.options.checksUsers ? this.options.authenticator.policy : undefined;
     const der = this.peer.certificate?.certificate;
     const peer = describePeer(this.peer.address, der && new X509Certificate(der));
     const caller: Caller = { identities: [...peerIdentities(peer, running.replica), ...this.proven] };
     return {
       ...caller,
       address: peer.address,
-      owner: policy.ownerOf(caller),
-      refusal: (access: Access) => denied(policy.denial(access, caller)),
-      sessionRefusal: (session) => denied(policy.sessionDenial(session, caller)),
+      owner: policy?.ownerOf(caller) ?? '',
+      refusal: (access: Access) => denied(policy?.denial(access, caller)),
+      sessionRefusal: (session) => denied(policy?.sessionDenial(session, caller)),
       resolveSession: (session) => this.resolveSession(session, running),
       hasVersion3: () => {
         const hasIt = running.replica.status().machine.versionInForce >= recoveryVersion;

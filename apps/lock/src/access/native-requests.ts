@@ -1,7 +1,7 @@
 import { lockCommandCodec, lockQueryCodec, type LockCommand } from '@quorate/codec-protobuf/lock';
 import { ConsensusError } from '@quorate/interface';
 import { JuteReader } from '../jute/jute-reader.ts';
-import { lockQueries } from '../machine/lock-commands.ts';
+import { lockCommands, lockQueries } from '../machine/lock-commands.ts';
 import type { Caller } from '../machine/znodes/acl.ts';
 import { nodeLockCommand, readNodeLockFields, type NodeLockKind } from '../machine/znodes/node-lock-commands.ts';
 import { isTreeCommand, treeCommandKinds } from '../machine/znodes/tree-commands.ts';
@@ -98,6 +98,10 @@ function checkLockCommand(command: LockCommand, bytes: Uint8Array, caller: Nativ
     case 'keep-alive':
       return renewalRefusal(command.sessions, caller) ?? bytes;
     case 'close-session':
+      // This form of the command names no caller, and would delete the session's ephemeral znodes whatever their ACLs say.
+      return caller.hasVersion3() === false
+        ? inSession(command.session, caller, lockCommands.closeSession)
+        : checkNodeLock(nodeLockCommand('closeSession', { session: command.session, address: '' }), caller);
     case 'acquire':
     case 'cancel':
     case 'release':

@@ -70,25 +70,35 @@ export function urlProblems(
     : [`${url} of ${of} is not a loopback address and has no TLS: pass { insecure: true }, or configure ${missingSecurity}`];
 }
 
-/**
- * Returns a warning if a transport listens beyond loopback without authentication. This is not an error, so that programs written
- * for earlier versions keep working.
- */
-export function exposureWarning(option: string, transport: Transport | undefined): string | undefined {
-  const exposure = transport?.exposure;
-  const open = exposure?.isAuthenticated === false ? exposure.listen.filter((url) => !isLocal(url)) : [];
-  if (open.length === 0) return undefined;
-  return (
-    `E_INSECURE: ${option} listens at ${open.join(', ')}, which is not a loopback address, and anyone who can connect can read and write. ` +
-    'Configure TLS with trustedCaFile or CURVE with trustedKeysFile, or pass { insecure: true } to accept the risk.'
-  );
+/** Returns the URLs beyond loopback at which a transport listens without authenticating those who connect. */
+export function openUrlsOf({ exposure }: Pick<Transport, 'exposure'>): readonly string[] {
+  return exposure?.isAuthenticated === false ? exposure.listen.filter((url) => !isLocal(url)) : [];
+}
+
+/** Throws `E_USAGE` if a transport is open to other machines. For clients, TLS with a guard replaces their certificates. */
+export function checkExposure(options: {
+  readonly transport: Transport;
+  readonly clientTransport?: Transport | undefined;
+  readonly clientGuard?: unknown;
+  readonly insecure: boolean;
+}): void {
+  const isGuarded = options.clientGuard !== undefined && options.clientTransport?.exposure?.listCertificates !== undefined;
+  for (const option of options.insecure ? [] : (['transport', 'clientTransport'] as const)) {
+    const transport = option === 'clientTransport' && isGuarded ? undefined : options[option];
+    const open = transport === undefined ? [] : openUrlsOf(transport);
+    if (open.length === 0) continue;
+    const orGuard = option === 'transport' ? '' : ', TLS with a "clientGuard"';
+    throw usage(
+      `the option "${option}" listens at ${open.join(', ')}, which is not a loopback address, so anyone who can connect could read and write. Configure TLS with trustedCaFile${orGuard} or CURVE with trustedKeysFile, or pass { insecure: true }`,
+    );
+  }
 }
 
 /**
- * Returns true if only this machine can reach the listener. Unlike a member's URL, a listener's URL may have the port `0` or `*`.
+ * Returns true if only this machine can reach the listener. Unlike a member's URL, a listener's URL may have a path, and the port `0` or `*`.
  */
 function isLocal(url: string): boolean {
-  const parsed = parseMemberUrl(url.replace(/:(?:0|\*)$/u, ':1'), [url.slice(0, url.indexOf(':'))]);
+  const parsed = parseMemberUrl(url.replace(/:(?:\d+|\*)(?:\/.*)?$/u, ':1'), [url.slice(0, url.indexOf(':'))]);
   return 'bad' in parsed ? /^(?:ipc|inproc|unix):/u.test(url) : isLoopback(parsed);
 }
 

@@ -140,7 +140,7 @@ export interface MemberOptions<M> {
   /** Whether the leader or a quorum confirms linearizable reads. `quorum` requires Multi-Paxos. Default `leader`. */
   readonly readFrom?: 'leader' | 'quorum';
   readonly limits?: Partial<ReplicaLimits>;
-  /** Allows listening beyond loopback without TLS, so that anyone who can connect can read and write. Default false. */
+  /** Allows listening beyond loopback without TLS or authentication, so that anyone who can connect can read and write. Default false. */
   readonly insecure?: boolean;
   /** Receives the member's events, such as role changes, snapshots and log lines. Default: warnings and errors become process warnings. */
   readonly onEvent?: (event: ReplicaEvent) => void;

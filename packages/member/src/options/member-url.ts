@@ -61,6 +61,6 @@ export function isLoopback({ host }: Pick<MemberUrl, 'host'>): boolean {
 }
 
 /** Returns true for the wildcard address, which can be listened on but not dialled by other members. */
-export function isWildcard({ host }: MemberUrl): boolean {
+export function isWildcard({ host }: Pick<MemberUrl, 'host'>): boolean {
   return host === '0.0.0.0' || host === '::';
 }

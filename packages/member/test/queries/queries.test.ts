@@ -49,7 +49,7 @@ async function open(options: object = {}, names = ['a']) {
 
 function guardOf(check: ClientAccess['check']): ClientGuard {
   return () => {
-    let user = '';
+    let user = 'guest';
     return { logIn: ({ token }, done) => ((user = token), done()), identify: () => user, check };
   };
 }

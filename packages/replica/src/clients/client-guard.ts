@@ -14,7 +14,7 @@ import type { CertificateCredentials, ClientCredentials, ConsensusError } from '
  *       user = usersByToken.get(token);
  *       done(user === undefined ? refusal : undefined);
  *     },
- *     identify: () => user ?? refusal,
+ *     identify: () => user,
  *     check: (request) => request,
  *   };
  * };
@@ -46,11 +46,11 @@ export interface ClientAccess {
    */
   logIn(credentials: ClientCredentials, done: (refusal?: Error) => void): void;
   /**
-   * Called for each frame. Returns the client's identity, undefined if authentication is off, or an error that refuses the whole
-   * frame. Only links with the identity that opened a session may use it and its stored replies. The identity is written to the
-   * replicated log, so it must be short and the same on all members.
+   * Called for each frame. Returns the client's identity, `true` to admit a client without one, or an error that refuses the whole
+   * frame. Undefined and an empty name refuse it with `E_UNAUTHENTICATED`. Only links with the identity that opened a session may use
+   * it and its stored replies. The identity is written to the replicated log, so it must be short and the same on all members.
    */
-  identify(): string | undefined | ConsensusError;
+  identify(): string | true | undefined | ConsensusError;
   /**
    * Called for each request after `identify`. Returns the bytes to replicate or to query with, which may differ from the
    * client's, or an error that refuses the request.

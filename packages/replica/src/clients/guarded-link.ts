@@ -15,9 +15,15 @@ const loginInFlight = new ConsensusError(
   'not-applied',
 );
 
+const nobody = new ConsensusError(
+  'E_UNAUTHENTICATED',
+  'the member\'s clientGuard names no user for this client. Set the "user" and "password" options, or "token".',
+  'not-applied',
+);
+
 /** Runs the `clientGuard` checks for one native client's link, and turns their exceptions into refusals. */
 export class GuardedLink {
-  /** The client's identity as of the last `admit`, which decides which sessions it may use. Empty while authentication is off. */
+  /** The client's identity as of the last `admit`, which decides which sessions it may use. Empty if it has none. */
   owner = '';
   /**
    * The state of the barrier for sessions that this member does not know. `done` means that it has applied every session that was
@@ -50,13 +56,19 @@ export class GuardedLink {
   admit(): ConsensusError | undefined {
     try {
       const identity = this.access === undefined ? guardFailed : this.access.identify();
-      if (identity !== undefined && typeof identity !== 'string') return this.refusalOf(identity);
-      // The prefix distinguishes an empty identity from no authentication.
-      this.owner = identity === undefined ? '' : `@${identity}`;
+      if (!identity) return nobody;
+      if (identity !== true && typeof identity !== 'string') return this.refusalOf(identity);
+      this.owner = identity === true ? '' : `@${identity}`;
       return undefined;
     } catch (error) {
       return this.refusalOf(error);
     }
+  }
+
+  /** A login after which the client is still unauthenticated has failed. Otherwise the client would repeat it until its timeout. */
+  refusalAfterLogin(): ConsensusError | undefined {
+    const refusal = this.admit();
+    return refusal?.code === 'E_UNAUTHENTICATED' ? refusal : undefined;
   }
 
   check(request: Uint8Array, kind: 'command' | 'query'): Uint8Array | ConsensusError {

@@ -322,10 +322,12 @@ export class NativeClientServer<M> {
 
   private logIn({ state, guard }: Client, { user, password, token }: ClientLogin): boolean {
     if (guard === undefined || Math.max(user.length, password.length, token.length) > maxCredentialLength) return false;
-    guard.logIn({ user, password, token }, (error) => {
-      const text = error === undefined ? '' : textOf(error);
-      this.member.post(() => this.send(state, { kind: 'client-logged-in', code: error?.code, text }, []));
-    });
+    guard.logIn({ user, password, token }, (wrong) =>
+      this.member.post(() => {
+        const error = wrong ?? guard.refusalAfterLogin();
+        this.send(state, { kind: 'client-logged-in', code: error?.code, text: error === undefined ? '' : textOf(error) }, []);
+      }),
+    );
     return true;
   }
 

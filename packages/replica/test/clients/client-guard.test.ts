@@ -9,11 +9,11 @@ const codeOf = (name: (typeof consensusErrorCodes)[number]): number => consensus
 const unknownOutcome = 128;
 
 /**
- * Creates a cluster whose guard identifies each new link as the user in `next`; undefined means that authentication is off.
+ * Creates a cluster whose guard identifies each new link as the user in `next`; `true` admits it without a name.
  * Commands that contain `forbidden` are refused.
  */
 function guarded(kind: (typeof kinds)[number][1]) {
-  let next: string | undefined | ConsensusError;
+  let next: string | true | undefined | ConsensusError;
   const clientGuard: ClientGuard = () => {
     const user = next;
     return {
@@ -55,7 +55,7 @@ describe.each(kinds)('a guard over %s', (_name, kind) => {
     ann.commands(1, ['append log USER']);
     expect(ann.next(1)).toEqual([{ number: 1, code: 0, text: 'ann' }]);
     cluster.level();
-    for (const other of [connect(1, 'bob'), connect(2, ''), connect(3, undefined)]) {
+    for (const other of [connect(1, 'bob'), connect(2, 'anne'), connect(3, true)]) {
       other.commands(1, ['append log x', 'append log y'], ann.session);
       expect(other.next(2)).toEqual([1, 2].map((number) => ({ number, code: codeOf('E_SESSION_EXPIRED'), text: '' })));
     }
@@ -78,7 +78,7 @@ describe.each(kinds)('a guard over %s', (_name, kind) => {
   test('a member that believes authentication is off withholds the replies of a session that turns out to have an owner', () => {
     const { cluster, connect } = guarded(kind);
     const { id } = cluster.elected();
-    const [ann, unauthenticated] = [connect(id, 'ann').open(), connect(id, undefined)];
+    const [ann, unauthenticated] = [connect(id, 'ann').open(), connect(id, true)];
     ann.send({ kind: 'session-open', request: 2 });
     unauthenticated.commands(1, ['append log x'], ann.session + 1);
     expect(unauthenticated.next(1)).toEqual([{ number: 1, code: codeOf('E_SESSION_EXPIRED') + unknownOutcome, text: '' }]);

@@ -25,7 +25,7 @@ function slowCluster(optionsOf: (work: () => void) => ConstructorParameters<type
 
 function slowGuard(work: () => void): { clientGuard: ClientGuard } {
   const check = (request: Uint8Array): Uint8Array => (work(), request);
-  return { clientGuard: () => ({ logIn: (_credentials, done) => done(), identify: () => undefined, check }) };
+  return { clientGuard: () => ({ logIn: (_credentials, done) => done(), identify: () => true, check }) };
 }
 
 function slowPrepare(work: () => void): { stateMachine: () => Register } {

@@ -122,11 +122,16 @@ function loadPeerTransport(options: PartOptions, listen: readonly string[]): Pro
 
 /** Returns the transport for clients, or undefined if the member accepts no clients. */
 export async function clientTransportOf(options: ResolvedOptions): Promise<Transport | undefined> {
-  const { clientUrl, clientTransport, clientTls, insecure, limits } = options;
+  const { clientUrl, clientTransport, clientTls, clientGuard, insecure, limits } = options;
   if (clientUrl === undefined && clientTls !== undefined) throw usage('the option "clientTls" requires the option "clientUrl"');
   if (clientUrl === undefined) return clientTransport;
-  const isGuarded = insecure || typeof clientTls?.trustedCaFile === 'string';
-  const problems = urlProblems(clientUrl, 'clientUrl', isGuarded ? undefined : 'clientTls with trustedCaFile');
+  const isGuarded =
+    insecure || typeof clientTls?.trustedCaFile === 'string' || (clientTls !== undefined && clientGuard !== undefined);
+  const problems = urlProblems(
+    clientUrl,
+    'clientUrl',
+    isGuarded ? undefined : 'clientTls with trustedCaFile or with a clientGuard',
+  );
   if (clientTransport !== undefined)
     problems.push('the options "clientUrl" and "clientTransport" cannot be used together: remove one');
   if (problems.length > 0) throw usage(problems.join('; '));

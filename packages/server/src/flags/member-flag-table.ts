@@ -70,7 +70,7 @@ export function memberFlagTable(
     },
     flagSwitch(
       'insecure',
-      'allow listening beyond loopback without TLS or CURVE; anyone who can connect can then read and write',
+      'allow listening beyond loopback without TLS, CURVE or a login; anyone who can connect can then read and write',
     ),
     ...tlsFlags,
     ...curveFlags,

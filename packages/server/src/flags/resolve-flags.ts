@@ -94,7 +94,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
   checkPreferredLeaders(flags, problems);
   checkTiming(flags, problems);
   checkLease(flags, problems);
-  const { warnings: exposed, ...tls } = readSecurity(values, listenerUrls, schema, problems);
+  const { warnings: exposed, ...tls } = readSecurity(values, { listenerUrls, flags }, schema, problems);
   checkIds(flags, problems);
   warnings.push(...exposed);
   if (flags.transport === 'memory' && schema.parts?.transport === undefined) checkAlone(flags, problems, warnings);

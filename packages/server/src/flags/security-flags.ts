@@ -1,6 +1,6 @@
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagValue } from '../cli/flag-table.ts';
-import type { CurveOptions } from './member-flags.ts';
+import type { CurveOptions, MemberFlags } from './member-flags.ts';
 import { isLoopback, isSecure } from '@quorate/member/assembly';
 import type { MemberUrl } from '@quorate/member/assembly';
 import { configProblem } from '../cli/problem.ts';
@@ -12,7 +12,7 @@ import type { ListenerUrls } from './url-flags.ts';
 type Values = ReadonlyMap<string, FlagValue>;
 
 /** What a service says about the protection of its client URLs. */
-export type ClientRules = Pick<ServiceDefaults, 'readOnlySchemes' | 'signingKeysFlag'>;
+export type ClientRules = Pick<ServiceDefaults, 'readOnlySchemes' | 'signingKeysFlag' | 'login'>;
 
 /** The encryption settings of a member's listeners. A field is undefined if that encryption is off. */
 export interface Security {
@@ -24,14 +24,15 @@ export interface Security {
 
 /**
  * Reads the TLS and CURVE flags and checks them against the listeners, so that no flag is silently ignored and no port is exposed
- * by mistake.
+ * by mistake: beyond loopback, a listener needs TLS and either a login or client certificates, or else `--insecure`.
  */
 export function readSecurity(
   values: Values,
-  listenerUrls: ListenerUrls,
-  { readOnlySchemes = [], signingKeysFlag, parts }: ClientRules & { readonly parts?: ServiceParts },
+  { listenerUrls, flags }: { readonly listenerUrls: ListenerUrls; readonly flags: MemberFlags },
+  rules: ClientRules & { readonly parts?: ServiceParts; readonly isOffline?: boolean },
   problems: Problem[],
 ): Security {
+  const { readOnlySchemes = [], signingKeysFlag, login, parts } = rules;
   const refuse = (text: string): void => void problems.push(configProblem('E_TLS', text));
   const hasOwnTransport = parts?.transport !== undefined;
   const { clientTls, peerTls, warnings: ignored } = readTlsFlags(values, refuse, hasOwnTransport);
@@ -49,53 +50,36 @@ export function readSecurity(
     refuse('no listener uses --cert-file. Use an https URL for clients, or another scheme with TLS.');
 
   // The peer URLs of an own transport are checked once it exists, because only it knows whether it authenticates members.
-  const secure =
-    (peerTls ?? peerCurve) === undefined && !hasOwnTransport && values.get('transport') !== 'memory'
-      ? secureForClients
-      : [...secureForClients, ...listenerUrls.listenPeer];
-  const unsigned = signingKeysFlag === undefined ? forClients : [];
-  const open = beyondLoopback(
-    [...unsigned, ...listenerUrls.listenPeer, ...listenerUrls.listenNative].filter((url) => !secure.includes(url)),
-  );
-  const anonymous = clientTls?.trustedCaFile === undefined ? beyondLoopback(secureForClients) : [];
-  const plain = beyondLoopback(forClients.filter((url) => !withTls.includes(url)));
-  const warnings =
-    signingKeysFlag === undefined
-      ? anonymous.map(
-          (href) => `${href} is encrypted, but open to everyone who can reach it, because --trusted-ca-file is not set`,
-        )
-      : checkSigning(values, signingKeysFlag, { plain, anonymous }, problems);
-  for (const href of beyondLoopback(readOnly))
-    warnings.push(`${href} answers everyone who can reach it, because its protocol has neither TLS nor a login`);
-  for (const href of open) {
-    const text = `${href} can be reached from other machines, and there is no TLS. Listen on loopback, or pass --insecure. The flags for TLS and CURVE are in --help.`;
-    if (values.get('insecure') === true) warnings.push(`${href} is open to everyone who can reach it: no TLS (--insecure)`);
-    else problems.push(configProblem('E_INSECURE', text));
+  const isPeerSecure = (peerTls ?? peerCurve) !== undefined || hasOwnTransport || values.get('transport') === 'memory';
+  const warnings = [...ignored];
+  const expose = ({ href }: MemberUrl, lack: string, advice: string): void => {
+    if (flags.insecure) warnings.push(`${href} is open to everyone who can reach it: ${lack} (--insecure)`);
+    else
+      problems.push(configProblem('E_INSECURE', `${href} can be reached from other machines, and there is ${lack}. ${advice}`));
+  };
+  const isSigned = signingKeysFlag !== undefined && values.get(signingKeysFlag) !== '';
+  const loginAdvice = signingKeysFlag === undefined ? login?.advice : `Set --${signingKeysFlag}`;
+  const needsLogin = `${loginAdvice ? `${loginAdvice}. Or ask` : 'Ask'} for client certificates with --trusted-ca-file, listen on loopback, or pass --insecure.`;
+  const peers = isPeerSecure ? [] : listenerUrls.listenPeer;
+  for (const url of beyondLoopback([...forClients, ...peers, ...listenerUrls.listenNative])) {
+    const takesSignatures = signingKeysFlag !== undefined && forClients.includes(url);
+    if (secureForClients.includes(url)) {
+      // A subcommand opens no listener, so it need not be given the secrets of a login.
+      const isGuarded = clientTls?.trustedCaFile !== undefined || rules.isOffline === true || (takesSignatures && isSigned);
+      if (!isGuarded && login?.isRequired(url.scheme, flags) !== true) expose(url, 'no login', needsLogin);
+    } else if (takesSignatures && isSigned)
+      warnings.push(`${url.href} has no TLS: whoever sees its traffic can read it, and can repeat signed requests`);
+    else expose(url, 'no TLS', `${takesSignatures ? `${loginAdvice}, listen` : 'Listen'} ${needsTls}`);
   }
-  return { clientTls, peerTls, peerCurve, warnings: [...ignored, ...warnings] };
+  for (const { href } of beyondLoopback(readOnly))
+    warnings.push(`${href} answers everyone who can reach it, because its protocol has neither TLS nor a login`);
+  return { clientTls, peerTls, peerCurve, warnings };
 }
 
-/** Checks the client URLs beyond loopback that have no TLS (`plain`) or no client certificates (`anonymous`). Returns warnings. */
-function checkSigning(
-  values: Values,
-  keysFlag: string,
-  { plain, anonymous }: Readonly<Record<'plain' | 'anonymous', readonly string[]>>,
-  problems: Problem[],
-): string[] {
-  if (values.get(keysFlag) !== '')
-    return plain.map((href) => `${href} has no TLS: whoever sees its traffic can read it, and can repeat signed requests`);
-  const open = [...plain, ...anonymous];
-  if (values.get('insecure') === true) return open.map((href) => `${href} is open to everyone who can reach it (--insecure)`);
-  const advice = `Set --${keysFlag}, use https with --trusted-ca-file, listen on loopback, or pass --insecure.`;
-  for (const href of open)
-    problems.push(
-      configProblem('E_INSECURE', `${href} can be reached from other machines, and does not authenticate clients. ${advice}`),
-    );
-  return [];
-}
+const needsTls = 'on loopback, or pass --insecure. The flags for TLS and CURVE are in --help.';
 
-function beyondLoopback(urls: readonly MemberUrl[]): readonly string[] {
-  return urls.filter((url) => !isLoopback(url)).map(({ href }) => href);
+function beyondLoopback(urls: readonly MemberUrl[]): readonly MemberUrl[] {
+  return urls.filter((url) => !isLoopback(url));
 }
 
 /** Reads the CURVE flags. The transport checks the key files later, but still before a data directory is created. */

@@ -1,6 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Storage, Transport } from '@quorate/interface';
-import { isLoopback, readStored } from '@quorate/member/assembly';
+import { openUrlsOf, readStored } from '@quorate/member/assembly';
 import { ownerOf } from '../bootstrap/owner-of.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { peerTlsFlagsOf } from '../flags/tls-flags.ts';
@@ -66,9 +66,11 @@ function securityRefusal({ exposure }: Transport, { peerTls, peerCurve }: Member
   return undefined;
 }
 
-function exposureRefusal({ exposure }: Transport, flags: MemberFlags, logger: Logger): Failure | undefined {
-  const open = flags.listenPeerUrls.filter((url) => !isLoopback({ host: new URL(url).hostname.replaceAll(/[[\]]/gu, '') }));
-  if (open.length === 0 || exposure?.isAuthenticated === true) return undefined;
+function exposureRefusal(own: Transport, flags: MemberFlags, logger: Logger): Failure | undefined {
+  // A transport may listen elsewhere than it was told to.
+  const listen = [...new Set([...flags.listenPeerUrls, ...(own.exposure?.listen ?? [])])];
+  const open = openUrlsOf({ exposure: { listen, isAuthenticated: own.exposure?.isAuthenticated === true } });
+  if (open.length === 0) return undefined;
   const text = `${open.join(', ')} can be reached from other machines, and this program's own transport does not declare exposure.isAuthenticated`;
   if (!flags.insecure) return failure('E_INSECURE', `${text}. Listen on loopback, or pass --insecure.`, 78);
   logger.warn(`${text} (--insecure)`);

@@ -137,9 +137,16 @@ export interface ServiceDefaults {
   readonly maxRequestBytes?: number;
   /**
    * The name of the service's own flag with which clients must sign their requests. If that flag is set, client URLs beyond loopback need no
-   * TLS; otherwise they need client certificates or `--insecure`. Default: there is no such flag, and TLS is enough.
+   * TLS; otherwise they need client certificates or `--insecure`. Default: there is no such flag.
    */
   readonly signingKeysFlag?: string;
+  /** The service's own login. Default: none, so a listener beyond loopback needs client certificates or `--insecure`. */
+  readonly login?: {
+    /** True if, with these flags, listeners of this scheme refuse callers who have not logged in. Native clients have `tcp`. */
+    isRequired(scheme: string, flags: MemberFlags): boolean;
+    /** How to turn the login on, for the refusal, such as `Set --token-file`. */
+    readonly advice?: string;
+  };
 }
 
 /** The id and name of this member. */

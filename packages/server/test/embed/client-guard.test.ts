@@ -57,6 +57,18 @@ test.each([true, false])('an embedded member checks its clients (sessions: %s)',
   expect(await Promise.all(outcomes)).toEqual([1, 'E_PERMISSION', 3]);
 });
 
+test.each([undefined, '', null, false])('a guard that names %j admits nobody', async (name) => {
+  const nameless = () => ({
+    logIn: (_: object, done: () => void) => done(),
+    identify: () => name,
+    check: (request: object) => request,
+  });
+  const { client } = await start(['n1'], { clientGuard: nameless });
+  const refusal = { code: 'E_UNAUTHENTICATED', outcome: 'not-applied' };
+  await expect(client({}).execute({ add: 1 })).rejects.toMatchObject(refusal);
+  await expect(client({ token: 'any' }).read((state) => state)).rejects.toMatchObject(refusal);
+});
+
 test('a client logs in again at the next member, and continues its session', async () => {
   const { members, clientUrls, client } = await start(['n1', 'n2', 'n3'], {
     clientGuard,

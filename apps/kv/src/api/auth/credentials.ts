@@ -15,6 +15,7 @@ import { catchUp } from '../local-call.ts';
 import type { LocalCaller } from '../local-call.ts';
 import type { Requester } from './fair-queue.ts';
 import { verifyJwt } from './jwt.ts';
+import { closedListener, LoginGate } from './login-gate.ts';
 import { Passwords } from './passwords.ts';
 
 type CredentialsContext = Pick<MemberContext, 'options' | 'settings' | 'store'>;
@@ -43,6 +44,7 @@ const invalidToken = storeErrors[Status.invalidToken];
 /** Authenticates callers by token, password or client certificate. Authorization is up to the state machine. */
 export class Credentials {
   readonly passwords: Passwords = new Passwords();
+  readonly gate: LoginGate;
   private readonly service: CredentialsContext;
   private readonly known = new Map<string, KnownToken>();
   private readonly lastLogins = new Map<string, { readonly proof: string; readonly principal: Principal }>();
@@ -50,6 +52,7 @@ export class Credentials {
 
   constructor(service: CredentialsContext) {
     this.service = service;
+    this.gate = new LoginGate(service);
   }
 
   /** Determines the caller's user. Calls `identified` synchronously, unless this member has not seen the token before. */
@@ -75,9 +78,14 @@ export class Credentials {
       (await new Promise<Principal | undefined>((resolve, reject) => {
         this.identify(caller, (failure, found) => (failure === undefined ? resolve(found) : reject(new RpcError(failure))));
       }));
-    const refusal = storeFailure(checkPermissions(this.service.store.auth, principal, rule));
+    const refusal = this.refusalOf(caller, principal, rule);
     if (refusal !== undefined) throw new RpcError(refusal);
     return { principal, token: caller.token, commonName: caller.commonName, requiresLeader: false };
+  }
+
+  /** Checks `rule` for a caller who has been identified, by this member's state. */
+  refusalOf(caller: RpcCaller, principal: Principal | undefined, rule: PermissionRule): RpcStatus | undefined {
+    return this.gate.refuses(caller) ? closedListener : storeFailure(checkPermissions(this.service.store.auth, principal, rule));
   }
 
   /** Checks the password of `requester.user` against this member's state. Rejects with an {@link RpcError}. */

@@ -2,6 +2,7 @@ import { certificateUser, type HttpRequest, type HttpResponse } from '@quorate/s
 import { basicLoginOf, tokenOf } from '../../grpc/call-head.ts';
 import { Code, statusOf } from '../../grpc/rpc-status.ts';
 import type { AuthContext } from './credentials.ts';
+import { closedListener } from './login-gate.ts';
 
 /**
  * Calls `serve` if the request may see the status page. Otherwise responds with 401, or with 503 if the login cannot be checked
@@ -18,6 +19,8 @@ const refusal = 'E_UNAUTHENTICATED: authentication is enabled. Log in as any use
  */
 export function pageLogin(service: AuthContext): PageLogin {
   return (request, response, serve) => {
+    if (service.credentials.gate.refuses(request))
+      return void response.writeHead(403, { 'Content-Type': 'text/plain; charset=utf-8' }).end(`${closedListener.text}\n`);
     if (!service.store.auth.enabled) return serve();
     return void logIn(service, request, response).then(serve, (error: unknown) => {
       const { code } = statusOf(error);

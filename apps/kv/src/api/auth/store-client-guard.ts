@@ -17,6 +17,7 @@ import { catchUp } from '../local-call.ts';
 import type { StartupBarrier } from '../startup-barrier.ts';
 import { certificatePrincipal } from './credentials.ts';
 import type { AuthContext } from './credentials.ts';
+import { closedReason } from './login-gate.ts';
 
 /** The parts of the etcd service that the guard shares with gRPC clients. */
 interface GuardContext extends AuthContext, NativeLimitsContext {
@@ -49,6 +50,8 @@ const needsLogin = refusal(
   'E_UNAUTHENTICATED',
   'authentication is enabled, but this client is not logged in. Set the "user" and "password" options, or "token".',
 );
+// This code makes a client with credentials log in again, for which a member that lags catches up.
+const closed = refusal('E_UNAUTHENTICATED', closedReason);
 const membersOnly = refusal(
   'E_PERMISSION',
   "once the store has users, only cluster members may send this command. Use etcd's API instead.",
@@ -60,23 +63,25 @@ const leaseNotWritable = refusal(
 
 /**
  * Gives clients of the native protocol the same permissions as gRPC clients. `serviceOf` returns undefined until the member has
- * started its etcd server.
+ * started its etcd server. With `isGated`, all clients are refused while authentication is disabled.
  */
-export function storeClientGuard(machine: StoreMachine, serviceOf: () => GuardContext | undefined): ClientGuard {
-  return (peer) => new StoreAccess(machine, serviceOf, peer);
+export function storeClientGuard(machine: StoreMachine, serviceOf: () => GuardContext | undefined, isGated = false): ClientGuard {
+  return (peer) => new StoreAccess(machine, serviceOf, peer, isGated);
 }
 
 class StoreAccess implements ClientAccess {
   private readonly machine: StoreMachine;
   private readonly serviceOf: () => GuardContext | undefined;
   private readonly peer: ClientPeer;
+  private readonly isGated: boolean;
   /** The logged-in user. As on a gRPC stream, the login lasts until the user is deleted or its password changes. */
   private principal: Principal | undefined;
 
-  constructor(machine: StoreMachine, serviceOf: () => GuardContext | undefined, peer: ClientPeer) {
+  constructor(machine: StoreMachine, serviceOf: () => GuardContext | undefined, peer: ClientPeer, isGated: boolean) {
     this.machine = machine;
     this.serviceOf = serviceOf;
     this.peer = peer;
+    this.isGated = isGated;
     this.principal = certificatePrincipal(peer.certificate?.user);
   }
 
@@ -101,10 +106,10 @@ class StoreAccess implements ClientAccess {
     });
   }
 
-  identify(): string | undefined | ConsensusError {
+  identify(): string | true | ConsensusError {
     const { auth } = this.machine.store;
     const { principal } = this;
-    if (!auth.enabled) return undefined;
+    if (!auth.enabled) return this.isGated ? closed : true;
     // The identity includes `since`, so that a user who is deleted and created again counts as a different user.
     return principal && auth.isCurrent(principal) ? `${auth.users.get(principal.name)?.since} ${principal.name}` : needsLogin;
   }

@@ -1,9 +1,7 @@
 import type { RpcStream } from '../../grpc/rpc-server.ts';
 import type { RpcStatus } from '../../grpc/rpc-status.ts';
 import type { Principal } from '../../store/auth/auth-table.ts';
-import { checkPermissions } from '../../store/auth/user-permissions.ts';
 import type { PermissionRule } from '../../store/auth/user-permissions.ts';
-import { storeFailure } from '../etcd-errors.ts';
 import type { AuthContext } from './credentials.ts';
 
 /** Authorizes one request of a stream. The stream's later messages wait until the check is done. */
@@ -15,8 +13,7 @@ export type StreamCheck = (rule: PermissionRule, done: (refusal: RpcStatus | und
  */
 export function streamCheck(service: AuthContext, stream: RpcStream): StreamCheck {
   let principal: Principal | undefined;
-  const refusalOf = (rule: PermissionRule): RpcStatus | undefined =>
-    storeFailure(checkPermissions(service.store.auth, principal, rule));
+  const refusalOf = (rule: PermissionRule): RpcStatus | undefined => service.credentials.refusalOf(stream, principal, rule);
   return (rule, done) => {
     if (principal !== undefined || !service.store.auth.enabled) return done(refusalOf(rule));
     stream.pause();

@@ -13,8 +13,8 @@ const chunkBytes = 256 * 1024;
 export const rangeStream: StreamRoute<CallHandler> = singleRequest(
   RangeRequest,
   async ({ service, stream, signal, untilWritable }, _request, message) => {
-    const { token, commonName, requiresLeader, deadlineMs } = stream;
-    const caller = { token, commonName, requiresLeader, waits: { deadlineMs, signal } };
+    const { token, commonName, requiresLeader, deadlineMs, socket } = stream;
+    const caller = { token, commonName, requiresLeader, socket, waits: { deadlineMs, signal } };
     const send = (part: Uint8Array): void => {
       const response = new Uint8Array(bytesFieldBytes(part.length));
       putBytesField(response, 0, 0x0a, part);

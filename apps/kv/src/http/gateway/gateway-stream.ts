@@ -13,6 +13,7 @@ export class GatewayStream implements RpcStream {
   readonly path: string;
   readonly token: string | undefined;
   readonly commonName: string | undefined;
+  readonly socket: RpcStream['socket'];
   readonly requiresLeader: boolean;
   readonly deadlineMs: number;
   private readonly call: GatewayCall;
@@ -30,6 +31,7 @@ export class GatewayStream implements RpcStream {
     this.path = method.path;
     this.token = caller.token;
     this.commonName = caller.commonName;
+    this.socket = caller.socket;
     this.requiresLeader = caller.requiresLeader;
     this.deadlineMs = caller.waits?.deadlineMs ?? Infinity;
     this.call = call;
