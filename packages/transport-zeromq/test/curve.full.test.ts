@@ -105,12 +105,14 @@ test('uses a renewed key, and finds it beside the old one', async () => {
   await two.logs('does not hold the key that is listed for old');
 });
 
-test('keeps the earlier content of files that cannot be used, until they are corrected', async () => {
+test('keeps its own key while that file cannot be used, but trusts nobody while the list cannot', async () => {
   const curve = files(a.pem, `n2 ${b.listed}`);
   const one = await member(1, curve);
   rmSync(curve.keyFile);
   writeFileSync(curve.trustedKeysFile, 'n2 MCow');
-  await member(2, files(b.pem, `n1 ${a.listed} ${one.url}`), one.url);
+  await (await member(2, files(b.pem, `n1 ${a.listed} ${one.url}`), one.url)).logs('does not trust');
+  expect(one.seen.links.has(2)).toBe(false);
+  writeFileSync(curve.trustedKeysFile, `n2 ${b.listed}`);
   await until(() => one.seen.links.has(2));
   expect(one.seen.troubles[0]).toMatch(/^E_CURVE: .*own.key cannot be used.*previously loaded keys/u);
   writeFileSync(curve.keyFile, a.pem);

@@ -24,6 +24,7 @@ interface Loaded {
 
 /**
  * Loads the key files and reloads them when they change. If the new content is unusable, the last usable content stays in effect.
+ * Only the revocation list never falls back, because the new one may revoke more.
  */
 export class Certificates {
   readonly files: TlsOptions;
@@ -57,16 +58,33 @@ export class Certificates {
       // A renewal writes the certificate and the key one after the other. Connections must keep working in between, so only warn,
       // once.
       this.reportedVersion = version;
-      this.trouble(`E_TLS: ${loaded} Until then, the previously loaded files stay in use.`);
+      const revocations = revocationsOrAll(this.files.crlFile);
+      this.loaded = { ...this.loaded, revocations };
+      const meanwhile = revocations?.revokesAll
+        ? 'every certificate counts as revoked'
+        : 'the previously loaded files stay in use';
+      this.trouble(`E_TLS: ${loaded} Until then, ${meanwhile}.`);
     }
     return this.loaded;
   }
 }
 
-function versionOf(files: TlsOptions): string {
+function revocationsOrAll(crlFile: string | undefined): Revocations | undefined {
   try {
-    const found = pathsOf(files).map((file) => statSync(file));
-    return found.map(({ ino, size, ctimeMs }) => `${ino} ${size} ${ctimeMs}`).join(' ');
+    return crlFile === undefined ? undefined : new Revocations(readFileSync(crlFile));
+  } catch {
+    return new Revocations('all');
+  }
+}
+
+function versionOf(files: TlsOptions): string {
+  return pathsOf(files).map(versionOfFile).join(' ');
+}
+
+function versionOfFile(file: string): string {
+  try {
+    const { ino, size, ctimeMs } = statSync(file);
+    return `${ino} ${size} ${ctimeMs}`;
   } catch (error) {
     return String(error); // Reading the file fails too, and reports the reason.
   }

@@ -15,9 +15,12 @@ interface Element {
 export class Revocations {
   /** For each serial number, the common names of the authorities that revoked it. */
   private readonly issuers = new Map<bigint, string[]>();
+  readonly revokesAll: boolean;
 
-  /** Takes one list in DER format, or any number in PEM format. Throws if the file is neither. */
-  constructor(file: Buffer) {
+  /** Takes one list in DER format, or any number in PEM format. Throws if the file is neither. `all` stands in for an unusable file. */
+  constructor(file: Buffer | 'all') {
+    this.revokesAll = file === 'all';
+    if (file === 'all') return;
     const blocks = [...file.toString('latin1').matchAll(/-----BEGIN X509 CRL-----([^-]*)(-----END X509 CRL-----)?/gu)];
     if (blocks.some(([, , end]) => end === undefined)) throw malformed();
     if (blocks.length === 0) this.add(file);
@@ -31,7 +34,7 @@ export class Revocations {
    */
   has(serial: string, issuerCommonName: string): boolean {
     const number = serial.startsWith('-') ? -BigInt(`0x${serial.slice(1)}`) : BigInt(`0x${serial}`);
-    return this.issuers.get(number)?.includes(folded(issuerCommonName)) === true;
+    return this.revokesAll || this.issuers.get(number)?.includes(folded(issuerCommonName)) === true;
   }
 
   private add(der: Buffer): void {

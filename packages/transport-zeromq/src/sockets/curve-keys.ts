@@ -27,7 +27,8 @@ interface Loaded {
 }
 
 /**
- * Loads the key files and reloads them when they change. If the new content is unusable, the last usable content stays in effect.
+ * Loads the key files and reloads them when they change. While the own key is unusable, the previous one stays in effect.
+ * While the trusted keys are, nobody is trusted, because the edit may have been meant to revoke a key.
  */
 export class CurveKeys {
   readonly files: CurveOptions;
@@ -42,7 +43,12 @@ export class CurveKeys {
     this.files = resolveOptions(table, given);
     const { keyFile, trustedKeysFile } = this.files;
     this.ownFile = this.follow(keyFile, parseOwn, 'Create it with: openssl genpkey -algorithm x25519 -out FILE.');
-    this.trustedFile = this.follow(trustedKeysFile, parseTrusted, 'It must have one line "NAME PUBLIC-KEY URL" for each member.');
+    this.trustedFile = this.follow(
+      trustedKeysFile,
+      parseTrusted,
+      'It must have one line "NAME PUBLIC-KEY URL" for each member.',
+      [],
+    );
   }
 
   /** This end's keys, as options of a socket. */
@@ -68,10 +74,10 @@ export class CurveKeys {
   }
 
   /**
-   * Returns a function that rereads and parses `file` on every call, keeping the last usable content. The files are small, and
-   * rereading also notices replaced symlinks and mounts, which a file watcher would miss.
+   * Returns a function that rereads and parses `file` on every call. For an unusable file it returns `nobody`, or else
+   * the last usable content. The files are small, and rereading also notices replaced symlinks and mounts, which a file watcher would miss.
    */
-  private follow<T>(file: string, parse: (text: string) => T, advice: string): () => T {
+  private follow<T>(file: string, parse: (text: string) => T, advice: string, nobody?: T): () => T {
     let usable: { readonly text: string; readonly value: T } | undefined;
     let reported = '';
     const current = (): T => {
@@ -82,8 +88,10 @@ export class CurveKeys {
       } catch (error) {
         const problem = `E_CURVE: ${file} cannot be used (${(error as Error).message}). ${advice}`;
         if (usable === undefined) throw Object.assign(new Error(problem), { code: 'E_CURVE' });
-        if (problem !== reported) this.warn(`${problem} Until then, the previously loaded keys stay in use.`);
+        if (problem !== reported)
+          this.warn(`${problem} Until then, ${nobody ? 'no key is trusted' : 'the previously loaded keys stay in use'}.`);
         reported = problem;
+        return nobody ?? usable.value;
       }
       return usable.value;
     };

@@ -130,7 +130,7 @@ test('a dialer applies allowed names and revocations, and shows its own certific
 });
 
 test.each(versions)(
-  'a new revocation takes effect at once with %s, and holds while the list is half written',
+  'a new revocation takes effect at once with %s, and nobody is admitted while the list is half written',
   async (maxVersion) => {
     const crlFile = fileWith(pki.revocationList('ours', []));
     const { visit, admits, warnings } = await listen({ crlFile });
@@ -142,10 +142,21 @@ test.each(versions)(
     writeFileSync(crlFile, Buffer.from(list.replaceAll(/-.*-/gu, ''), 'base64'));
     expect([await admits(app, { maxVersion, session }), await admits(other, { maxVersion })]).toEqual([false, true]);
     writeFileSync(crlFile, list.slice(0, 200));
-    expect(await admits(app, { maxVersion })).toBe(false);
-    expect(warnings.join('\n')).toMatch(/CERT_REVOKED, common name "app"[^]*not a complete revocation list/u);
+    expect([await admits(app, { maxVersion }), await admits(other, { maxVersion })]).toEqual([false, false]);
+    expect(warnings.join('\n')).toMatch(/CERT_REVOKED, common name "app"[^]*not a complete revocation list.*counts as revoked/u);
+    writeFileSync(crlFile, list);
+    expect([await admits(app, { maxVersion }), await admits(other, { maxVersion })]).toEqual([false, true]);
   },
 );
+
+test('a revocation does not wait for a renewal that is half done', async () => {
+  const [crlFile, keyFile] = [fileWith(pki.revocationList('ours', [])), fileWith(readFileSync(server.keyFile ?? '', 'utf8'))];
+  const { admits } = await listen({ crlFile, keyFile });
+  rmSync(keyFile);
+  expect(await admits(app)).toBe(true);
+  writeFileSync(crlFile, pki.revocationList('ours', ['app']));
+  expect([await admits(app), await admits(other)]).toEqual([false, true]);
+});
 
 test.each(versions)(
   'a revoked authority keeps its clients out with %s, also by a list that is out of date',

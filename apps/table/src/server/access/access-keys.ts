@@ -22,7 +22,7 @@ export function readAccessKeys(path: string): ReadonlyMap<string, string> | stri
   return keys.size > 0 ? keys : refuse('has no key');
 }
 
-/** Follows a file of access keys. While it is unusable, the keys from before stay valid. */
+/** Follows a file of access keys. While it is unusable, no key is valid, because the edit may have been meant to revoke one. */
 export function watchAccessKeys(
   path: string,
   { host, logger }: Pick<ServiceContext, 'host' | 'logger'>,
@@ -36,8 +36,8 @@ export function watchAccessKeys(
     const read = readAccessKeys(path);
     if (isDeepStrictEqual(read, last)) return;
     last = read;
-    if (typeof read === 'string') return logger.error(`E_FLAG_VALUE: ${read} The keys from before stay valid.`);
-    keys = read;
+    keys = typeof read === 'string' ? new Map() : read;
+    if (typeof read === 'string') return logger.error(`E_FLAG_VALUE: ${read} Until then, no key is valid.`);
     return logger.info('access keys loaded', { keys: keys.size });
   };
   check();

@@ -58,6 +58,7 @@ test.skipIf(!hasProgram('curl') /* needs curl */)("curl's signature is valid", a
   const curl = async (...words: string[]) => (await promisify(execFile)('curl', [...signing, ...words])).stdout;
   expect(await curl('-H', 'X-Amz-Target: DynamoDB_20120810.ListTables', '-d', '{}', first.url)).toBe('{"TableNames":["notes"]}');
   expect(await curl('-X', 'DELETE', `${first.url}/v1/members/n9?force=true`)).toContain('E_NOT_MEMBER');
+  expect(await curl(`${first.url}/v1/backup?tables=notes`)).toContain('GET /v1/backup cannot use tables');
 });
 
 test('pages of other sites and foreign host names are refused', async () => {
@@ -74,12 +75,12 @@ test('pages of other sites and foreign host names are refused', async () => {
   expect(await statusWith({ host: 'site.example' })).toMatch(/#AccessDeniedException.*--host-whitelist/u);
 });
 
-test('a changed keys file takes effect, and a broken one keeps the keys from before', async () => {
+test('a changed keys file takes effect, and a broken one admits nobody', async () => {
   const bob = { accessKeyId: 'bob', secretAccessKey: 'secret-of-bob' };
   const statusFor = async (one: typeof key) => (await send(first.url, { operation: 'ListTables', body: {}, key: one })).status;
   writeFileSync(join(folder, 'keys'), 'bob\n');
-  await expect.poll(() => first.process.lastWords(), polling).toMatch(/error .*line 1.*stay valid/u);
-  expect([await statusFor(key), await statusFor(bob)]).toEqual([200, 400]);
+  await expect.poll(() => first.process.lastWords(), polling).toMatch(/error .*line 1.*no key is valid/u);
+  expect([await statusFor(key), await statusFor(bob)]).toEqual([400, 400]);
   writeFileSync(join(folder, 'keys'), 'bob secret-of-bob\n');
   await expect.poll(() => statusFor(bob), polling).toBe(200);
   expect(await statusFor(key)).toBe(400);
