@@ -123,20 +123,18 @@ function serveBody({ api, call, values, body }: BodyCall, value: unknown, error:
   return serveAuthorized(api, call);
 }
 
-/** Takes the route's parameters from the body too. Other fields are only logged, because earlier versions accepted any body here. */
+/** Takes the route's parameters from the body too. */
 function serveOptionalBody({ api, call, values }: Omit<BodyCall, 'body'>, bytes: Buffer | undefined): void {
   const fields = bytes && fieldsOf(bytes);
   if (fields === undefined) return call.fail(badRequest(`the body is ${bytes === undefined ? 'too large' : 'not valid JSON'}`));
-  const { id, query = {} } = call.route;
-  const ignored: string[] = [];
+  const { query = {} } = call.route;
   for (const [name, text] of fields) {
     const schema = Object.hasOwn(query, name) ? query[name] : Object.hasOwn(values, name) ? pathSchemas[name] : undefined;
-    if (schema === undefined) ignored.push(name);
-    const problem = schema && readOnce({ name, text, schema }, values);
+    const problem = schema
+      ? readOnce({ name, text, schema }, values)
+      : `the body has the unknown field ${JSON.stringify(name.slice(0, 100))}`;
     if (problem !== undefined) return call.fail(badRequest(problem));
   }
-  if (ignored.length > 0)
-    api.options.logger.warn('ignored: unknown fields in a request body', { route: id, fields: ignored.join().slice(0, 100) });
   call.values = values;
   return serveAuthorized(api, call);
 }

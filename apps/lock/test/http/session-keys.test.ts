@@ -62,6 +62,7 @@ test('the key counts in the body and in the query alike', async () => {
   for (const [method, target, body, status] of [
     ['POST', `${path}/keepalive`, wrong, 410],
     ['DELETE', path, wrong, 410],
+    ['DELETE', path, { session_key: 'another.1' }, 400],
     ['DELETE', path, { session: session + 1 }, 400],
     ['DELETE', `${path}?sessionKey=${sessionKey}`, wrong, 400],
     ['DELETE', `${path}?sessionKey=another.1&sessionKey=${sessionKey}`, undefined, 400],
@@ -75,8 +76,7 @@ test('the key counts in the body and in the query alike', async () => {
     '{"sessionKey"': 400,
   }))
     expect((await fetch(`${url}${path}/keepalive`, { method: 'POST', body })).status, body).toBe(status);
-  expect((await ask(url, 'POST', `${path}/keepalive`, { session, sessionKey, ttlMs: 1 })).body).toHaveProperty('sessionKey');
-  expect(at(old.listeners, 0).warnings).toMatchObject([{ fields: { fields: 'ttlMs' } }]);
+  expect((await ask(url, 'POST', `${path}/keepalive`, { session, sessionKey })).body).toHaveProperty('sessionKey');
 });
 
 test('a caller without the key is served, and is never shown it', async () => {

@@ -76,6 +76,9 @@ export function clusterRoutes(
     const query = new URLSearchParams(target.query);
     const name = `${method} ${route.path.replace('{id}', 'ID')}`;
     const unread = unreadParts(name, query, body).join(', ');
+    // A misspelt parameter would change what is saved or removed.
+    if (unread !== '' && route.path.startsWith('/v1/'))
+      throw new RouteError(400, 'E_REQUEST_FORM', `${name} cannot use ${unread.slice(0, 100)}. Correct that, or leave it out.`);
     if (unread !== '') context.logger.warn(`ignored: parts of ${name}`, { parts: unread.slice(0, 100) });
     inFlight[kind]++;
     return route.serve({ id: found.values[1] ?? '', query, body, response }).finally(() => inFlight[kind]--);
