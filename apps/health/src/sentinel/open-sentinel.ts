@@ -14,11 +14,10 @@ export interface SentinelListener extends ServiceListener {
   notReadyReason(): string | undefined;
 }
 
-/** After this time without a majority, a member serves the state that it has. */
-const catchUpMs = 10_000;
 /** A client that must log in gets this long, so that clients without the password cannot occupy all connections. */
 const loginMs = 10_000;
-const loading = 'LOADING This member has just started, and may not know the current primaries yet. Ask another one, or try again';
+const loading =
+  'LOADING This member has not reached a majority since its start, and may not know the current primaries yet. Ask another one, or try again';
 
 /**
  * Listens at the `redis` and `rediss` URLs. It binds them at once, so that a busy port stops the start, but turns clients away until
@@ -59,10 +58,6 @@ export async function openSentinel(
     protocols: [],
     trouble: (text) => logger.warn(text),
   });
-  const catchUpTimer = member.host.at(member.host.monotonicMs() + catchUpMs, () => {
-    if (!isOpen) logger.warn("Sentinel's port opens before this member has caught up, so it may name an old primary");
-    isOpen = true;
-  });
   const stopCatchingUp = catchUp(member, running.sentinelConfig, () => (isOpen = true));
   const unsubscribe = running.agent.redis.subscribe((event) => {
     const told = announcedEvent(running, event);
@@ -72,7 +67,6 @@ export async function openSentinel(
     clientUrls,
     notReadyReason: () => (isOpen ? undefined : 'SENTINEL PORT CATCHING UP'),
     async close(deadlineMs) {
-      catchUpTimer.cancel();
       stopCatchingUp();
       unsubscribe();
       for (const server of servers) server.close();

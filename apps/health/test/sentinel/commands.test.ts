@@ -207,21 +207,30 @@ test('a member that is behind turns clients away until it has caught up', async 
   expect(port.warnings).toEqual([]);
 });
 
-test('without a majority the port opens after 10 s for reads, and the file is applied once there is one', async () => {
+test('without a majority the port stays closed, and the file is applied once there is one', async () => {
   const cluster = await startCluster();
   const [follower] = cluster.followers();
   await openPort(cluster, follower, { seeds: [seed] });
   cluster.isolate(follower.name);
   const port = await bindPort(cluster, follower, { seeds: [{ ...seed, name: 'late' }] });
-  expect(cluster.until(() => port.notReadyReason() === undefined)).toBeGreaterThanOrEqual(10_000);
-  expect(port.warnings).toEqual([expect.stringContaining('may name an old primary')]);
+  cluster.advance(30_000);
+  expect(await (await port.connect()).send(address)).toEqual([failure(/^LOADING /u)]);
+  cluster.isolate();
+  cluster.until(() => cluster.members.every(({ machine }) => machine.state.redis.get('late') !== undefined));
+  cluster.until(() => port.notReadyReason() === undefined);
+});
+
+test('a member that loses its majority after catching up serves reads, and no changes', async () => {
+  const cluster = await startCluster();
+  const [follower] = cluster.followers();
+  const port = await openPort(cluster, follower, { seeds: [seed] });
+  cluster.isolate(follower.name);
+  cluster.advance(10_000);
   expect(await (await port.connect()).send(address, 'SENTINEL CKQUORUM cache', 'SENTINEL REMOVE cache')).toEqual([
     ['redis-1', '6379'],
     failure(/^NOQUORUM .* no leader/u),
     failure(/^ERR Nothing has changed: /u),
   ]);
-  cluster.isolate();
-  cluster.until(() => cluster.members.every(({ machine }) => machine.state.redis.get('late') !== undefined));
 });
 
 test('the file changes no group that exists, and brings back none that was removed', async () => {
