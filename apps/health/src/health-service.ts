@@ -8,6 +8,7 @@ import { probe } from './checks/probe.ts';
 import { openConsul } from './consul/open-consul.ts';
 import { openDns } from './dns/open-dns.ts';
 import { healthBackup } from './health-backup.ts';
+import { imageVariables } from './image-variables.ts';
 import { healthStateMachine, type HealthStateMachine } from './machine/health-state-machine.ts';
 import { dialRedis } from './redis/dial-redis.ts';
 import type { RunningMember } from './running-member.ts';
@@ -53,6 +54,7 @@ export function healthService(): ServiceDefinition {
       nativeClients: false,
     },
     extraFlags: healthFlags,
+    importer: imageVariables,
     checkFlags: (flags, problems) => void (settings = readSettings(flags, problems)),
     backup: healthBackup,
     notifyFollowersFirst: true,

@@ -4,6 +4,7 @@ export { routeTable, type FoundPath } from './api/route-table.ts';
 export { answeringFirst } from './cli/answering-first.ts';
 export { hedged, isFinalResponse, readyAgent } from './cli/lone-address.ts';
 export { connectionFlags, fileFlag, readEndpoint } from './cli/connection-flags.ts';
+export { asksForProtection, isServiceLink, refuseProtection } from './cli/protection-settings.ts';
 export { sendError, sendJson } from './http/bodies.ts';
 export { deferSignals, endBy, onInterruption } from './offline/interruption.ts';
 export { watchCertificates } from './observability/certificate-watch.ts';

@@ -4,6 +4,7 @@ import { defaultSettings, groupProblem, redisLimits, type Address, type GroupSet
 import { splitWords } from '../resp/split-words.ts';
 import { urlsWith } from '../running-member.ts';
 import { groupOptions, rebootPeriodProblem, settingOf, wholeNumber } from './group-options.ts';
+import { unmetProtection } from './unmet-protection.ts';
 
 export const sentinelConfigFlag: FlagDefinition = {
   name: 'sentinel-config',
@@ -58,6 +59,17 @@ const forms = new Map([
 /** Sentinel's own bookkeeping, and lines that say what a member does anyway. */
 const needsNoWarning =
   /^(?:sentinel (?:myid|(?:config|leader|current)-epoch|known-sentinel|(?:resolve-hostnames|deny-scripts-reconfig) yes)|dir|latency-tracking-info-percentiles|(?:daemonize|protected-mode|supervised) no)(?: |$)|^logfile $/iu;
+/** The other options that a Sentinel's file may have. An option that is not listed may be a misspelt protection, and is refused. */
+const ignorable = new RegExp(
+  `^(?:${[
+    'sentinel (?:announce-(?:ip|port)|resolve-hostnames|deny-scripts-reconfig|sentinel-(?:user|pass))',
+    'port|bind|bind-source-addr|protected-mode|maxclients|timeout|tcp-(?:backlog|keepalive)|unixsocket(?:perm)?',
+    'tls-(?:port|replication|cluster|auth-clients|protocols|ciphers|ciphersuites|(?:ca|cert|client|dh|key|prefer|session)-.+)',
+    'daemonize|supervised|pidfile|logfile|loglevel|(?:log|syslog|crash|latency|slowlog|acllog|enable|proc-title)-.+',
+    'always-show-logo|set-proc-title|locale-collate|ignore-warnings|databases|hz|save|appendonly|maxmemory|masterauth|masteruser',
+  ].join('|')})$`,
+  'u',
+);
 const peerLogin = 'members authenticate each other with the flags for peer TLS';
 const reasonsToIgnore = new Map([
   ['sentinel resolve-hostnames', 'host names are always resolved'],
@@ -83,12 +95,17 @@ export function readSentinelConfig(path: string, flags: Flags): SentinelConfig {
   // Redis 8 and Valkey can write a group's settings above its `monitor` line, and `user` depends on `requirepass`.
   const rank = ({ name }: { readonly name: string }): number => (name === 'sentinel monitor' || name === 'requirepass' ? 0 : 1);
   for (const { place, name, args } of lines.toSorted((a, b) => rank(a) - rank(b))) {
-    const [error, warning] = [unsupported.get(name) ?? readLine(config, name, args), warningOf(name, args, flags, config)];
+    const error =
+      unsupported.get(name) ?? readLine(config, name, args) ?? unmetProtection({ name, args }, lines, flags, config.password);
+    const warning = warningOf(name, args, flags, config);
     if (error !== undefined) config.errors.push(`${place} ${error}.`);
     else if (warning !== undefined) config.warnings.push(`${place} is ignored: ${warning}`);
   }
-  if (path !== '' && config.seeds.size === 0 && config.password === undefined)
-    config.warnings.push(`--sentinel-config ${path} has neither a "sentinel monitor" line nor a password`);
+  // A template or a mount that has failed leaves such a file, in place of one with a password.
+  if (path !== '' && config.errors.length + config.seeds.size === 0 && (config.password ?? config.announcesIps) === undefined)
+    config.errors.push(
+      `--sentinel-config ${path} has neither a "sentinel monitor" line nor a password. Add one, or leave out the flag.`,
+    );
   return config;
 }
 
@@ -96,7 +113,7 @@ export function readSentinelConfig(path: string, flags: Flags): SentinelConfig {
 function readLine(config: SentinelConfig, name: string, args: readonly string[]): string | undefined {
   const [first = '', ...rest] = args;
   if (name === 'user') {
-    if (first !== 'default' || rest.some((rule) => rule.toLowerCase() === 'off')) return noUsers;
+    if (first !== 'default' || rest.some((rule) => /^(?:-|(?:off|reset|nocommands)$)/iu.test(rule))) return noUsers;
     const lacksPassword = config.password === undefined && rest.some((rule) => /^[>#]/u.test(rule));
     return lacksPassword ? 'gives the default user a password, which is read only from requirepass. Add that line' : undefined;
   }
@@ -104,7 +121,10 @@ function readLine(config: SentinelConfig, name: string, args: readonly string[])
   // Ignoring a line such as `requirepass=secret` would leave the port open.
   if (!/^[\w.-]+(?: [\w-]+)?$/u.test(name))
     return 'does not begin with the name of an option. Separate its words with plain spaces';
-  if (form === undefined) return undefined;
+  if (form === undefined)
+    return ignorable.test(name) || needsNoWarning.test(name)
+      ? undefined
+      : 'has an unknown option. Correct its spelling, or remove it';
   if (args.length !== form.split(' ').length)
     return `must have the form "${name} ${form}". Quote a value that has spaces, and give a comment its own line`;
   if (name === 'requirepass') return void (config.password = first === '' ? undefined : first);
@@ -185,9 +205,10 @@ function warningOf(name: string, args: readonly string[], flags: Flags, { passwo
         '--redis-tls decides whether members connect to Redis servers with or without TLS, and says something else',
       );
     case 'user':
-      if (args.some((rule) => rule.startsWith('>') && rule !== `>${password}`))
-        return 'only the password of requirepass is accepted';
-      return unless(!args.some((rule) => rule.startsWith('-')), 'a client that may connect may use all commands');
+      return unless(
+        !args.some((rule) => rule.startsWith('>') && rule !== `>${password}`),
+        'only the password of requirepass is accepted',
+      );
     default: {
       const { certFile, keyFile, trustedCaFile } = flags.clientTls ?? {};
       const given = { 'tls-cert-file': certFile, 'tls-key-file': keyFile, 'tls-ca-cert-file': trustedCaFile }[name];
@@ -198,7 +219,7 @@ function warningOf(name: string, args: readonly string[], flags: Flags, { passwo
         );
       return unless(
         forms.has(name) || needsNoWarning.test(`${name} ${value}`),
-        reasonsToIgnore.get(name) ?? 'members have no such option. Check its spelling, or look for a flag in --help',
+        reasonsToIgnore.get(name) ?? 'members have no such option. Look for a flag in --help',
       );
     }
   }

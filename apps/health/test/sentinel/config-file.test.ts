@@ -72,6 +72,21 @@ test.each([
   ['sentinel announce-hostnames hunter2', 'yes|no'],
   ['sentinel master-reboot-down-after-period cache hunter2', 'whole number'],
   [monitor, 'repeats the name'],
+  ['requirepas hunter2', 'unknown option'],
+  ['require-pass hunter2', 'unknown option'],
+  ['sentinel requirepass hunter2', 'unknown option'],
+  ['sentinel down-after-miliseconds cache 1', 'unknown option'],
+  ['tls-prot 26379', 'unknown option'],
+  ['user default on nopass -@admin', 'configures users'],
+  ['user default reset on nopass +ping', 'configures users'],
+  ['bind 127.0.0.1 -::1', 'Use its addresses'],
+  ['protected-mode yes', 'Add requirepass'],
+  ['port 0', 'Take the redis URLs out'],
+  ['tls-port 26379', 'Add a rediss URL'],
+  ['tls-auth-clients yes', '--trusted-ca-file'],
+  ['tls-replication yes', '--redis-tls'],
+  ['tls-protocols "TLSv1.3"', '--tls-min-version'],
+  ['tls-ciphersuites TLS_AES_256_GCM_SHA384', '--cipher-suites'],
 ])('%s is refused by its line, which is not quoted', (line, error) => {
   const { errors } = read(monitor, '', line);
   expect(errors).toEqual([expect.stringContaining(error)]);
@@ -89,25 +104,40 @@ test('an invalid line is not blamed on the valid lines of its group', () => {
   expect(errors).toEqual([expect.stringMatching(/^line 1 /u)]);
 });
 
-test('a missing file is refused, and an empty one gets a warning', () => {
-  expect(read()).toMatchObject({ errors: [], warnings: [expect.stringContaining('has neither')] });
+test('lines that ask for protection pass if the flags give it', () => {
+  const lines = 'port 0|tls-port 26379|bind 10.0.0.5|protected-mode yes|requirepass a|tls-replication yes|tls-protocols TLSv1.3';
+  writeFileSync(path, `${lines.replaceAll('|', '\n')}\ntls-ciphers a`);
+  const clientTls = { minVersion: 'TLSv1.3', cipherSuites: ['a'] } as const;
+  const secure = { ...flags, listenClientUrls: ['rediss://10.0.0.5:26379'], extra: new Map([['redis-tls', true]]) };
+  expect(readSentinelConfig(path, { ...secure, clientTls: { ...clientTls, trustedCaFile: 'ca' } }).errors).toEqual([]);
+  expect(readSentinelConfig(path, { ...secure, clientTls }).errors).toEqual([
+    expect.stringMatching(/^line 2 .*--trusted-ca-file/u),
+  ]);
+});
+
+test('the options of the file that Redis ships pass', () => {
+  const lines = `protected-mode no|port 26379|daemonize yes|pidfile /run/sentinel.pid|loglevel notice|logfile /var/log/s.log|dir /tmp
+    acllog-max-len 128|sentinel deny-scripts-reconfig yes|SENTINEL resolve-hostnames no|supervised systemd|syslog-enabled no`;
+  expect(read(monitor, ...lines.split('|')).errors).toEqual([]);
+});
+
+test('a missing or empty file is refused', () => {
+  for (const line of ['', '# requirepass hunter2', 'requirepass ""'])
+    expect(read(line).errors).toEqual([expect.stringContaining('has neither')]);
   expect(readSentinelConfig(`${path}.old`, flags).errors).toEqual([`--sentinel-config ${path}.old does not exist.`]);
 });
 
 test.each([
   ['port 26379', 'port 26380', '--listen-client-urls'],
-  ['tls-port 0', 'tls-port 26379', '--listen-client-urls'],
-  ['bind * -::*', 'bind 127.0.0.1', '--listen-client-urls'],
+  ['bind * -::*', 'bind * ::1', '--listen-client-urls'],
   ['sentinel announce-ip a.example', 'sentinel announce-ip b.example', '--advertise-client-urls'],
   ['sentinel announce-port 6000', 'sentinel announce-port 26379', '--advertise-client-urls'],
-  ['tls-replication no', 'tls-replication yes', 'without TLS'],
   ['logfile ""', 'tls-key-file-pass hunter2', '--key-file'],
-  ['user default on nopass +@all', 'user default on nopass -@admin', 'all commands'],
+  ['user default on nopass +@all', 'tls-dh-params-file a', '--key-file'],
   ['daemonize no', 'maxclients 10', 'no such option'],
-  ['protected-mode no', 'requirepas hunter2', 'spelling'],
+  ['tls-replication no', 'masterauth hunter2', 'no such option'],
   ['sentinel deny-scripts-reconfig yes', 'sentinel sentinel-pass hunter2', 'peer TLS'],
   ['sentinel announce-hostnames yes', 'sentinel resolve-hostnames no', 'always resolved'],
-  ['sentinel resolve-hostnames yes', 'sentinel down-after-miliseconds cache 1', 'spelling'],
 ])('%s passes, and %s gets a warning', (agreeing, differing, warning) => {
   const config = read(agreeing, differing, monitor);
   expect(config).toMatchObject({ errors: [], warnings: [expect.stringMatching(`^line 2 .*${warning}`)] });

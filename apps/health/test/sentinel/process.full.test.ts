@@ -85,6 +85,6 @@ test('a busy port stops the start', async () => {
   const other = createServer().listen(port, '127.0.0.1');
   onTestFinished(() => void other.close());
   await once(other, 'listening');
-  const { ended } = await start('busy', [], `--listen-client-urls=redis://127.0.0.1:${port}`);
+  const { ended } = await start('busy', ['requirepass hunter2'], `--listen-client-urls=redis://127.0.0.1:${port}`);
   expect(await ended).toEqual({ code: 78, output: expect.stringMatching(`E_ADDRESS_IN_USE: .*:${port}`) });
 }, 60_000);

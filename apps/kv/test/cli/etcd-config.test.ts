@@ -142,13 +142,25 @@ describe('variables', () => {
       ETCD_INSECURE: 'true',
       ETCD_PROTOCOL: 'https',
       ETCD_DATADIR: 'd',
-      ETCD_ROOT_PASSWORD: 'hunter2',
+      ETCD_TLS_ENABLED: 'no',
     };
     const { flags, problems, warnings } = resolve([], env);
     expect([flags, problems]).toEqual([resolve([]).flags, '']);
-    for (const text of [...Object.keys(env), 'ETCD_DATA_DIR?', 'QUORATE_INSECURE?', 'auth enable'])
-      expect(warnings).toContain(text);
-    expect(warnings).not.toContain('hunter2');
+    for (const text of [...Object.keys(env), 'ETCD_DATA_DIR?', 'QUORATE_INSECURE?']) expect(warnings).toContain(text);
+    expect(resolve([], { ALLOW_NONE_AUTHENTICATION: 'yes', ETCDCTL_PASSWORD: 'a', ETCD_ROOT_PASSWORD: '' }).problems).toBe('');
+  });
+
+  test.each([
+    ['ETCD_ROOT_PASSWORD', 'hunter2'],
+    ['ETCD_ROOT_PASSWORD_FILE', 'hunter2'],
+    ['ETCD_CLIENT_CERT_AUTH_FILE', 'hunter2'],
+    ['ETCD_PEER_CA_FILE', 'hunter2'],
+    ['ETCD_CLIENT_CERTAUTH', 'true'],
+    ['ALLOW_NONE_AUTHENTICATION', 'no'],
+  ])('%s=%s asks for protection, and is refused without its value', (name, value) => {
+    const { problems } = resolve([], { [name]: value });
+    expect(problems).toMatch(new RegExp(`^E_UNSUPPORTED: ${name} asks for protection.*auth enable`, 'u'));
+    expect(problems).not.toContain('hunter2');
   });
 
   test('only the command-line flag forces a new cluster', () => {

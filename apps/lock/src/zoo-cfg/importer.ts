@@ -1,5 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { refuseProtection } from '@quorate/server/internal';
+import { readVariables } from '@quorate/server/service';
 import type { ImportedSettings, ImportInput, SettingsImporter } from '@quorate/server/service';
 import { zooKeeperFlags } from '../zookeeper/sockets/zookeeper-flags.ts';
 import { translateListeners } from './listeners.ts';
@@ -8,8 +10,11 @@ import { readProperties } from './read-settings.ts';
 import type { Setting } from './read-settings.ts';
 import { translateSecurity } from './security.ts';
 import { translateServers } from './servers.ts';
-import { addSystemProperties, reportSystemProperties } from './system-properties.ts';
+import { addSystemProperties, addVariableProperties, reportSystemProperties } from './system-properties.ts';
 import { Translation } from './translation.ts';
+
+/** This setting is also read without a zoo.cfg, because it may allow fewer words than our default. */
+const wordsKey = '4lw.commands.whitelist';
 
 /** The zoo.cfg settings that map directly to one flag each. */
 const plainSettings: Readonly<Record<string, string>> = {
@@ -20,7 +25,7 @@ const plainSettings: Readonly<Record<string, string>> = {
   snapCount: 'snapshot-count',
   'jute.maxbuffer': 'jute-maxbuffer',
   'znode.container.checkIntervalMs': 'container-check-interval',
-  '4lw.commands.whitelist': 'four-letter-words',
+  [wordsKey]: 'four-letter-words',
   'readonlymode.enabled': 'read-only-mode',
   reconfigEnabled: 'reconfig-enabled',
   'DigestAuthenticationProvider.superDigest': 'super-digest',
@@ -28,6 +33,8 @@ const plainSettings: Readonly<Record<string, string>> = {
 
 /** The other supported keys, which are listed here only to suggest a correction for a mistyped key. */
 const otherSupported = 'dataDir dataLogDir clientPort clientPortAddress secureClientPort sslQuorum sessionRequireClientSASLAuth';
+
+const howToProtect = 'For logins, give --sasl-users-file and --require-sasl. The flags for TLS are in --help';
 
 /** Translates ZooKeeper's `zoo.cfg` and `myid` into the flags of a member. */
 export const zooCfgImporter: SettingsImporter = {
@@ -47,13 +54,23 @@ function read({ positionals: [word], given, defaults, env }: ImportInput): Impor
   }
   if (word !== undefined && (translation.flag('config-file') ?? word) !== word)
     translation.fail(`two config files are given: ${word} and the one in --config-file. Give only one.`);
-  const ofImages = Object.keys(env).filter((name) => /^ZOO(?:KEEPER)?_/u.test(name));
-  if (ofImages.length > 0)
+  const ofImages = readVariables(env, '').filter(({ name }) =>
+    /^(?:ZOO(?:KEEPER)?_|ALLOW_(?:ANONYMOUS_LOGIN|EMPTY_PASSWORD)$)/u.test(name),
+  );
+  // Bitnami's image logs in its own command-line client with the `ZOO_CLIENT_` variables.
+  const forServer = ofImages.filter(({ name }) => !name.startsWith('ZOO_CLIENT_PASSWORD'));
+  translation.problems.push(...refuseProtection(forServer, howToProtect));
+  const whitelist = ofImages.find(({ name }) => name.endsWith('_4LW_COMMANDS_WHITELIST'));
+  if (whitelist !== undefined) translation.add([{ key: wordsKey, value: whitelist.text, origin: whitelist.name }]);
+  const ignored = ofImages.filter((variable) => variable !== whitelist).map(({ name }) => name);
+  if (ignored.length > 0)
     translation.warnings.push(
-      `ignored: ${ofImages.join(', ')}, because the variables of ZooKeeper's images are not read. Use zoo.cfg or flags`,
+      `ignored: ${ignored.join(', ')}, because the variables of ZooKeeper's images are not read. Use zoo.cfg or flags`,
     );
   if (path === '') {
-    reportSystemProperties(translation, env);
+    addVariableProperties(translation, env);
+    translatePlain(translation, wordsKey);
+    reportSystemProperties(translation);
     return translation;
   }
   addSystemProperties(translation, path, env);
@@ -62,16 +79,18 @@ function read({ positionals: [word], given, defaults, env }: ImportInput): Impor
   if (dynamic !== undefined) translation.add(readProperties(dynamic.value));
   if (translation.problems.length > 0) return translation;
 
-  for (const [key, flag] of Object.entries(plainSettings)) {
-    const written = translation.left.get(key);
-    // An empty whitelist allows no four-letter words, so it must not fall back to our default.
-    const setting = translation.take(key) ?? (flag === 'four-letter-words' && written?.value === '' ? written : undefined);
-    if (setting !== undefined) translation.set(flag, setting, flagText(translation, setting));
-  }
+  for (const key of Object.keys(plainSettings)) translatePlain(translation, key);
   translateListeners(translation, translateServers(translation, translateDirectories(translation, path)));
   translateSecurity(translation);
   checkOtherSettings(translation, [...Object.keys(plainSettings), otherSupported]);
   return translation;
+}
+
+function translatePlain(translation: Translation, key: string): void {
+  const written = translation.left.get(key);
+  // An empty whitelist allows no four-letter words, so it must not fall back to our default.
+  const setting = translation.take(key) ?? (key === wordsKey && written?.value === '' ? written : undefined);
+  if (setting !== undefined) translation.set(plainSettings[key] ?? '', setting, flagText(translation, setting));
 }
 
 function flagText(translation: Translation, setting: Setting): string {
@@ -79,7 +98,7 @@ function flagText(translation: Translation, setting: Setting): string {
   if (key.endsWith('SessionTimeout') && value === '-1') return '0';
   if (key === 'maxSessionTimeout' || key === 'maxClientCnxns') return capped(translation, setting);
   if (key === 'jute.maxbuffer' && /^0x[\da-f]+$/iu.test(value)) return String(Number(value));
-  if (key !== '4lw.commands.whitelist') return value;
+  if (key !== wordsKey) return value;
   const words = value.split(',').map((part) => part.trim());
   const missing = words.filter((part) => ['gtmk', 'stmk', 'hash'].includes(part));
   if (missing.length > 0)

@@ -57,6 +57,11 @@ const refused: readonly (readonly [Keys, isRefused: (setting: Setting) => boolea
     'One port cannot serve both TLS and plaintext: remove the setting',
   ],
   ['admin.forceHttps admin.needClientAuth', (setting) => !isOff(setting), 'Remove it, and give --listen-api-urls with https'],
+  [
+    'admin.snapshot.enabled',
+    isOff,
+    'The HTTP API always serves backups: remove the setting, and give --require-sasl or admin.enableServer=false',
+  ],
   ['metricsProvider.httpsPort', () => true, 'Remove it, and give --listen-metrics-urls with https'],
   ['ssl.crl ssl.ocsp', (setting) => !isOff(setting), 'Remove it, and give --client-crl-file'],
   ['ssl.quorum.crl ssl.quorum.ocsp', (setting) => !isOff(setting), 'Remove it, and give --peer-crl-file'],
@@ -85,12 +90,12 @@ const ignored: Readonly<Record<string, Keys>> = {
   'the server.N lines decide which members vote': 'peerType standaloneEnabled version',
   'a client that fails SASL is always refused, and there is no Kerberos':
     'allowSaslFailedClients jaasLoginRenew kerberos.* kinit requireKerberosConfig security.auth_to_local sasl.*',
-  'it has no effect in this configuration': `quorum.auth.* enforce.auth.schemes audit.impl.class ${['ssl.', 'ssl.quorum.'].map((prefix) => tlsKeys.replaceAll(/(?<=^| )/gu, prefix)).join(' ')} ssl.quorum.clientHostnameVerification`,
+  'it has no effect in this configuration': `quorum.auth.learner.* quorum.auth.server.* quorum.auth.kerberos.* enforce.auth.schemes audit.impl.class ${['ssl.', 'ssl.quorum.'].map((prefix) => tlsKeys.replaceAll(/(?<=^| )/gu, prefix)).join(' ')} ssl.quorum.clientHostnameVerification`,
   'the service has its own overload limits':
     'globalOutstandingLimit maxCnxns connection_throttle_* request_* throttled_op_wait_time largeRequestMaxBytes largeRequestThreshold clientPortListenBacklog',
   "only ZooKeeper's clients read it": 'request.timeout disableAutoWatchReset',
   "it concerns ZooKeeper's logs, metrics or AdminServer":
-    'log.* root.logger console.* tracelog.* traceFile jmx.* metricsProvider.* pathStats.* messageTracker.* admin.* IPAuthenticationProvider.usexforwardedfor jvm.pause.*',
+    'log.* root.logger console.* tracelog.* traceFile jmx.* metricsProvider.* pathStats.* messageTracker.* admin.commandURL admin.idleTimeout admin.rateLimiterIntervalInMS admin.restore.enabled admin.ssl.* IPAuthenticationProvider.usexforwardedfor jvm.pause.*',
   "it tunes ZooKeeper's implementation": [
     'preAllocSize snapSizeLimitInKb txnLogSizeLimitInKb snapshotSizeFactor commitLogCount snapshot.* fsync.warningthresholdms forceSnapshotSync',
     'flushDelay maxWriteQueuePollTime maxBatchSize commitProcessor.* nio.* netty.* serverCnxnFactory clientCnxnSocket client.secure tcpKeepAlive',

@@ -16,13 +16,16 @@ export function translateSecurity(translation: Translation): void {
   const checksMembers =
     translation.values.has('peer-client-cert-auth') ||
     ['peer-cert-file', 'peer-curve-key-file'].some((flag) => translation.flag(flag));
-  const sasl = translation.takeIfOn('quorum.auth.enableSasl');
-  if (sasl !== undefined && checksMembers) translation.ignore(sasl, 'members authenticate each other with certificates or keys');
-  else if (sasl !== undefined)
-    translation.refuse(
-      sasl,
-      'is not supported. Authenticate members with --peer-cert-file, --peer-key-file and --peer-trusted-ca-file instead',
-    );
+  for (const key of ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl']) {
+    const sasl = translation.takeIfOn(`quorum.auth.${key}`);
+    if (sasl !== undefined && checksMembers)
+      translation.ignore(sasl, 'members authenticate each other with certificates or keys');
+    else if (sasl !== undefined)
+      translation.refuse(
+        sasl,
+        'is not supported. Authenticate members with --peer-cert-file, --peer-key-file and --peer-trusted-ca-file instead',
+      );
+  }
   translateClientSasl(translation);
 }
 
@@ -55,7 +58,10 @@ function translateStores(translation: Translation, prefix: string, ours: string,
         `is not in PEM format. Export it to PEM, and give ${flags.map((flag) => `--${flag}`).join(' and ')}`,
       );
   }
-  const versions = translation.take(`${prefix}enabledProtocols`);
+  // In ZooKeeper, `protocol` is the default of `enabledProtocols`. Only TLSv1.3 demands more than our default.
+  const demandsNewest = translation.left.get(`${prefix}protocol`)?.value === 'TLSv1.3';
+  const versions =
+    translation.take(`${prefix}enabledProtocols`) ?? (demandsNewest ? translation.take(`${prefix}protocol`) : undefined);
   if (versions !== undefined) {
     const known = ['1.2', '1.3'].filter((version) => versions.value.split(',').some((name) => name.trim() === `TLSv${version}`));
     if (known.length === 0) translation.refuse(versions, 'must include TLSv1.2 or TLSv1.3');

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { asksForProtection } from '@quorate/server/internal';
 import type { ImportInput } from '@quorate/server/service';
 import { EnvScripts } from './env-scripts.ts';
 import { settingOf } from './read-settings.ts';
 import type { Setting } from './read-settings.ts';
-import { isOff } from './translation.ts';
 import type { Translation } from './translation.ts';
 
 type Environment = ImportInput['env'];
@@ -24,8 +24,9 @@ const jvmVariables = [
   '_JAVA_OPTIONS',
 ];
 
-/** Matches the `-D` options that ZooKeeper reads: those with the prefix `zookeeper.`, and a few without it. */
-const systemProperty = /-D((?:zookeeper|jute|readonlymode|znode|java\.security\.auth\.login)\.[\w.-]+)=(\S*)/gu;
+/** Matches the `-D` options that are meant for ZooKeeper: those with the prefix `zookeeper.`, and a few without it. */
+const systemProperty =
+  /-D((?:zookeeper|jute|readonlymode|znode|quorum\.auth|java\.security\.auth\.login)\.[\w.-]+|requireClientAuthScheme)=(\S*)/gu;
 
 function propertiesIn(text: string | undefined, source: string): Setting[] {
   return Array.from((text ?? '').replaceAll(/["']/gu, '').matchAll(systemProperty), ([, key = '', value = '']) => ({
@@ -66,18 +67,29 @@ export function addSystemProperties(translation: Translation, path: string, env:
   }
 }
 
-/** Reports the properties in the environment of a member that has no zoo.cfg. Those that would turn security on stop the start. */
-export function reportSystemProperties(translation: Translation, env: Environment): void {
+/** Adds the properties in the environment of a member that has no zoo.cfg. */
+export function addVariableProperties(translation: Translation, env: Environment): void {
+  translation.add(jvmVariables.flatMap((name) => propertiesIn(env[name], name)));
+}
+
+/** Reports the properties that are not read without a zoo.cfg. Those that ask for protection stop the start. */
+export function reportSystemProperties(translation: Translation): void {
   const flags = new Map([
     ['sessionRequireClientSASLAuth', 'require-sasl'],
     ['enforce.auth.enabled', 'require-sasl'],
     ['sslQuorum', 'peer-cert-file'],
+    ['java.security.auth.login.config', 'sasl-users-file'],
+    ['DigestAuthenticationProvider.superDigest', 'super-digest'],
   ]);
-  translation.add(jvmVariables.flatMap((name) => propertiesIn(env[name], name)));
   for (const setting of translation.left.values()) {
     const flag = flags.get(setting.key);
-    if (flag === undefined || isOff(setting) || translation.flag(flag) !== undefined)
+    const isReplaced = flag !== undefined && translation.flag(flag) !== undefined;
+    if (isReplaced || !asksForProtection({ name: setting.key, text: setting.value }))
       translation.ignore(setting, 'there is no --config-file');
-    else translation.refuse(setting, `is read only together with a zoo.cfg. Give --config-file or --${flag}, or remove it`);
+    else
+      translation.refuse(
+        setting,
+        `is read only together with a zoo.cfg. Give --config-file${flag ? ` or --${flag}` : ''}, or remove it`,
+      );
   }
 }

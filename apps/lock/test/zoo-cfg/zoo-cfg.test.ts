@@ -127,6 +127,10 @@ describe('zoo.cfg', () => {
     ['enforce.auth.enabled=true\nenforce.auth.schemes=digest', /^enforce\.auth\.enabled .* only with/u],
     ['minSessionTimeout=60000000', /^minSessionTimeout .* must be in the range/u],
     ['db.autocreate=false', /^db\.autocreate .* --initial-cluster-state existing/u],
+    ['quorum.auth.serverRequireSasl=true', /^quorum\.auth\.serverRequireSasl .* is not supported/u],
+    ['quorum.auth.enableSASL=true', /is not a known setting/u],
+    ['admin.forceHTTPS=true', /is not a known setting/u],
+    ['admin.snapshot.enabled=false', /always serves backups/u],
     ['skipACL=yes', /^skipACL .* is not supported/u],
     ['group.1=1:2:3', /^group\.1 .* is not supported/u],
     ['weight.1=0', /^weight\.1 .* is not supported/u],
@@ -236,4 +240,45 @@ test("zoo.cfg overrides an image's defaults, which fill in the rest", () => {
 
 test("the variables of ZooKeeper's images are logged as ignored", () => {
   expect(resolve(stock, { env: { ZOO_MY_ID: '1' } }).warnings).toContain('ignored: ZOO_MY_ID');
+});
+
+describe('without a zoo.cfg', () => {
+  const start = (env: Record<string, string>) => firstStartFlags(lockService(), { argv: [], env });
+
+  test.each([
+    ['ZOO_ENABLE_AUTH', 'yes'],
+    ['ZOO_SERVER_PASSWORDS_FILE', 'hunter2'],
+    ['ZOO_TLS_QUORUM_ENABLE', 'true'],
+    ['ZOO_CFG_EXTRA', 'tickTime=500 secureClientPort=2281'],
+    ['ZOOKEEPER_SECURE_CLIENT_PORT', '2182'],
+    ['ZOOKEEPER_AUTH_PROVIDER_1', 'hunter2'],
+    ['ALLOW_ANONYMOUS_LOGIN', 'no'],
+    ['KAFKA_OPTS', '-Djava.security.auth.login.config=hunter2'],
+    ['KAFKA_OPTS', '-DrequireClientAuthScheme=sasl'],
+    ['KAFKA_OPTS', '-Dquorum.auth.enableSasl=true'],
+    ['JVMFLAGS', '-Dzookeeper.ssl.keyStore.password=hunter2'],
+    ['JVMFLAGS', '-Dzookeeper.DigestAuthenticationProvider.superDigest=hunter2'],
+  ])('%s=%s is refused without its value', (name, value) => {
+    const { problems } = start({ [name]: value });
+    expect(problems).toMatchObject([{ exit: 78, text: expect.stringContaining(name) }]);
+    expect(problems[0]?.text).not.toContain('hunter2');
+  });
+
+  test('settings that ask for no protection pass', () => {
+    const env = {
+      ZOO_ENABLE_AUTH: 'no',
+      ALLOW_ANONYMOUS_LOGIN: 'yes',
+      ZOO_TLS_CLIENT_AUTH: 'none',
+      ZOO_CLIENT_PASSWORD: 'a',
+      ZOO_CFG_EXTRA: 'sslQuorum=false tickTime=500',
+      ZOOKEEPER_SERVICE_PORT_TCP_CLIENT_TLS: '3181',
+      JVMFLAGS: '-Dzookeeper.skipACL=yes -Dzookeeper.sasl.client=false',
+    };
+    expect(start(env).problems).toEqual([]);
+  });
+
+  test.each([{ ZOO_4LW_COMMANDS_WHITELIST: 'srvr, mntr' }, { KAFKA_OPTS: '-Dzookeeper.4lw.commands.whitelist=srvr,mntr' }])(
+    '%j restricts the four-letter words',
+    (env) => expect(start(env).flags.extra.get('four-letter-words')).toEqual(['srvr', 'mntr']),
+  );
 });

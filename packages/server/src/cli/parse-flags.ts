@@ -3,6 +3,7 @@ import { deploymentVariables } from './deployment-defaults.ts';
 import type { FlagDefinition } from './flag-table.ts';
 import { configProblem, usageProblem } from './problem.ts';
 import type { Problem } from './problem.ts';
+import { asksForProtection, refuseProtection } from './protection-settings.ts';
 import { readVariables } from './variables.ts';
 
 /** The unparsed value of a flag, and its source. */
@@ -170,7 +171,8 @@ function parseEnvironment(byName: FlagsByName, env: FlagSources['env'], onLine: 
   const problems: Problem[] = [];
   const warnings: string[] = [];
   const names = new Map([...byName.keys()].map((name) => [variableOf(name), name]));
-  for (const { name: variable, text, literal, leftover, hasExport } of readVariables(env, variableOf(''))) {
+  for (const found of readVariables(env, variableOf(''))) {
+    const { name: variable, text, literal, leftover, hasExport } = found;
     if (deploymentVariables.includes(variable)) continue;
     const name = names.get(variable);
     if (name !== undefined) {
@@ -178,16 +180,18 @@ function parseEnvironment(byName: FlagsByName, env: FlagSources['env'], onLine: 
       if (!hasExport) values.set(name, { text, source: variable, fromEnvironment: true, literal });
       if (cause === undefined || onLine.has(name)) continue;
       // The problem counts only at a first start. Earlier versions accepted such a variable, so a directory that they created
-      // with it must still start.
+      // with it must still start, unless it would then lack a protection.
       const advice = `Correct the line that sets it, or pass the value as --${name}.`;
-      problems.push({ ...configProblem('E_FLAG_VALUE', `${variable} ${cause}. ${advice}`), onlyFirstStart: true });
+      const problem = configProblem('E_FLAG_VALUE', `${variable} ${cause}. ${advice}`);
+      problems.push(hasExport && asksForProtection(found) ? problem : { ...problem, onlyFirstStart: true });
       warnings.push(`${variable} ${cause}`);
       continue;
     }
     const close = nearest(variable, names.keys());
     if (close !== undefined && isTypo(variable, close)) {
       problems.push(configProblem('E_ENV_UNKNOWN', `unknown variable ${variable}. Did you mean ${close}?`));
-    } else warnings.push(`${variable} is not a variable of Quorate and has no effect`);
+    } else if (asksForProtection(found)) problems.push(...refuseProtection([found], 'The flags of this service are in --help'));
+    else warnings.push(`${variable} is not a variable of Quorate and has no effect`);
   }
   return { values, problems, warnings };
 }

@@ -124,8 +124,12 @@ export function readTlsFlags(values: Values, refuse: Refuse, hasOwnTransport: bo
 
   const warnings: string[] = [];
   const restricting = Object.keys(protocol).map((option) => `--${protocolFlags[option as keyof TlsOptions]}`);
-  // This is only a warning, because etcd's sample configuration has these settings without any certificate.
-  if (restricting.length > 0 && (clientTls ?? peerTls) === undefined)
+  const lacksTls = (clientTls ?? peerTls) === undefined;
+  if (lacksTls && (protocol.cipherSuites ?? protocol.minVersion) !== undefined)
+    refuse(
+      `no listener has TLS, so ${restricting.join(' and ')} cannot be honoured. Set --cert-file and --key-file, or remove that.`,
+    );
+  else if (restricting.length > 0 && lacksTls)
     warnings.push(`these flags are ignored, because no listener has TLS: ${restricting.join(', ')}`);
   else if (restricting.length > 0 && hasOwnTransport)
     warnings.push(`these flags apply only to clients, because this program has its own transport: ${restricting.join(', ')}`);

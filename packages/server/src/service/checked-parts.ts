@@ -23,7 +23,7 @@ export function checkedParts(parts: OwnParts, flags: MemberFlags, logger: Logger
       async transport(listen, host) {
         const own = await transport(listen, host);
         // The transport for joining listens nowhere, and is created after the one that was checked.
-        if (listen.length > 0) must(securityRefusal(own, flags, logger) ?? exposureRefusal(own, flags, logger));
+        if (listen.length > 0) must(securityRefusal(flags) ?? exposureRefusal(own, flags, logger));
         return own;
       },
     }),
@@ -51,19 +51,15 @@ export function preferenceRefusal({ protocol, abilities }: CoreKind<never>, flag
   return failure('E_PARTS', `the protocol ${protocol} has a fixed leader. Remove --preferred-leaders.`, 78);
 }
 
-/** An own transport never receives the TLS and CURVE flags. If it authenticates members by itself, only the restrictions are lost. */
-function securityRefusal({ exposure }: Transport, { peerTls, peerCurve }: MemberFlags, logger: Logger): Failure | undefined {
+/** An own transport never receives the TLS and CURVE flags. Even if it authenticates members, it may trust others, or not encrypt. */
+function securityRefusal({ peerTls, peerCurve }: MemberFlags): Failure | undefined {
   const given = [
     ...peerTlsFlagsOf(peerTls ?? {}),
     ...(peerCurve ? ['--peer-curve-key-file', '--peer-curve-trusted-keys-file'] : []),
   ];
-  const unsafe = exposure?.isAuthenticated === true ? given.filter((flag) => /-(?:allowed|crl)-/u.test(flag)) : given;
-  if (unsafe.length > 0) {
-    const text = `this program has its own transport, which cannot honour ${unsafe.join(', ')}. Remove these flags, use tcp:// peer URLs, and configure the protection in that transport.`;
-    return failure(peerCurve ? 'E_CURVE' : 'E_TLS', text, 78);
-  }
-  if (given.length > 0) logger.warn(`ignored: ${given.join(', ')}, because this program's own transport authenticates members`);
-  return undefined;
+  if (given.length === 0) return undefined;
+  const text = `this program has its own transport, which cannot honour ${given.join(', ')}. Remove these flags, use tcp:// peer URLs, and configure the protection in that transport.`;
+  return failure(peerCurve ? 'E_CURVE' : 'E_TLS', text, 78);
 }
 
 function exposureRefusal(own: Transport, flags: MemberFlags, logger: Logger): Failure | undefined {

@@ -101,8 +101,8 @@ export interface ServiceParts {
   /** Replaces `--protocol` and its timing flags, which are logged as ignored. */
   protocol?(): Promise<{ readonly core: CoreKind<unknown>; readonly codec: MessageCodec<unknown> }>;
   /**
-   * Replaces `--transport`. A member that joins a cluster calls it a second time, with no URLs to listen on. Unless the transport declares
-   * `exposure.isAuthenticated`, the flags for peer TLS and CURVE are refused, and a peer URL beyond loopback needs `--insecure`.
+   * Replaces `--transport`. A member that joins a cluster calls it a second time, with no URLs to listen on. The flags for peer TLS and CURVE are
+   * refused. Unless the transport declares `exposure.isAuthenticated`, a peer URL beyond loopback needs `--insecure`.
    */
   transport?(listen: readonly string[], host: Host): Promise<Transport>;
   /** Replaces `--storage`. `directory` is `--data-dir`. The subcommands for backups need `Storage.readMember`. */

@@ -62,8 +62,14 @@ test.each([
   ],
   ['not a complete revocation list', [...peer, `peer-crl-file=${cwd}/cert`], peer],
   [`its IANA name, ${suite}`, [...client, 'cipher-suites=ECDHE-ECDSA-AES128-GCM-SHA256'], [...client, `cipher-suites=${suite}`]],
-  ['no usable suite', [`cipher-suites=${rc4}`], [`cipher-suites=${rc4},${suite}`]],
-  ['but --tls-min-version rules out', [`cipher-suites=${suite}`, 'tls-min-version=TLS1.3'], ['tls-min-version=TLS1.3']],
+  ['no usable suite', [`cipher-suites=${rc4}`], [...client, `cipher-suites=${rc4},${suite}`]],
+  ['--cipher-suites cannot be honoured. Set --cert-file', [`cipher-suites=${suite}`], [...client, `cipher-suites=${suite}`]],
+  ['--tls-min-version cannot be honoured', ['tls-min-version=TLS1.3'], []],
+  [
+    'but --tls-min-version rules out',
+    [`cipher-suites=${suite}`, 'tls-min-version=TLS1.3'],
+    [...client, 'tls-min-version=TLS1.3'],
+  ],
   [
     '--tls-min-version must not be higher than --tls-max-version',
     ['tls-min-version=TLS1.3', 'tls-max-version=TLS1.2'],

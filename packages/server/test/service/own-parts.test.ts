@@ -84,7 +84,7 @@ describe('flags beside own parts', () => {
     expect((await run({ transport: stop }, ...argv)).match(/(?<=ignored: )[\w-]+/gu) ?? []).toEqual(names);
   });
 
-  test.each(Object.entries(refused))('--%s is refused, unless the transport provides the same', async (name, flags) => {
+  test.each(Object.entries(refused))('--%s is refused, also if the transport authenticates members', async (name, flags) => {
     const outcome = async (isAuthenticated: boolean | undefined): Promise<string> => {
       let text = '';
       const logger = createLogger({ format: 'text', write: (line) => void (text += line), wallMs: () => 0 });
@@ -95,7 +95,7 @@ describe('flags beside own parts', () => {
     const refusal = new RegExp(`cannot honour .*--${name}`, 'u');
     expect(await outcome(undefined)).toMatch(refusal);
     expect(await outcome(false)).toMatch(refusal);
-    expect(await outcome(true)).toMatch(/allowed|crl/u.test(name) ? refusal : new RegExp(`ignored: .*--${name}`, 'u'));
+    expect(await outcome(true)).toMatch(refusal);
   });
 
   test.each([

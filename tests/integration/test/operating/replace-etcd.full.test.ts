@@ -202,4 +202,5 @@ test("a member does not start empty beside etcd's default directory", slow, asyn
   const { cwd, run } = machine();
   mkdirSync(join(cwd, 'n1.etcd/member/wal'), { recursive: true });
   expect(await run('', { ETCD_NAME: 'n1' }).ended).toMatch(/^exit 78: E_DATA_DIR: .\/n1.etcd holds etcd's data.*migrate/u);
+  expect(await run('--name n1').ended).toMatch(/^exit 78: E_DATA_DIR: .\/n1.etcd holds etcd's data/u);
 });

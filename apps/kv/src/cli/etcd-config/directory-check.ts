@@ -36,9 +36,7 @@ export function checkDirectory(input: ImportInput, values: ReadonlyMap<string, I
   const ofEtcd = `./${name}.etcd`;
   if (!values.has('data-dir') && isEmpty && existsSync(join(ofEtcd, 'member'))) {
     const text = `${ofEtcd} holds etcd's data, which the store cannot read. Copy it from the running etcd with "quorate-kv migrate"`;
-    // If no etcd setting is present, nothing suggests that this member replaces etcd, so it only warns and starts empty.
-    if (values.size === 0) findings.warnings.push(text);
-    else findings.refuse('E_DATA_DIR', `${text}, or give --data-dir ${directory} to start empty.`);
+    findings.refuse('E_DATA_DIR', `${text}, or give --data-dir ${directory} to start empty.`);
   }
 }
 

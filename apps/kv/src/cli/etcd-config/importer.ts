@@ -24,11 +24,16 @@ function read(input: ImportInput): ImportedSettings {
   const settings = readEtcdVariables(input, findings);
   const named = input.given.get('config-file');
   const file = named === undefined ? settings.get('config-file') : { text: named.text, origin: named.source };
-  if (file !== undefined) override(settings, readEtcdConfigFile(file, input.table, findings), findings);
+  const ofFile: EtcdValues = file === undefined ? new Map() : readEtcdConfigFile(file, input.table, findings);
+  override(settings, ofFile, findings);
   override(settings, new Map([...input.foreign].map(([name, { text, source }]) => [name, { text, origin: source }])), findings);
   const values = classifySettings(settings, findings);
   checkDirectory(input, values, findings);
   noteIgnored(input, values, findings);
+  // etcd's sample file lists cipher suites without any certificate, so there they do not show a wish for TLS.
+  const hasTls = ['cert-file', 'peer-cert-file'].some((name) => input.given.has(name) || values.has(name));
+  if (!hasTls && ofFile.has('cipher-suites') && values.delete('cipher-suites'))
+    findings.warnings.push(`${ofFile.get('cipher-suites')?.origin} is ignored, because no listener has TLS`);
   // Log which `ETCD_` variables take effect, because older releases ignored them.
   const inEffect = [...values].filter(
     ([name, { text, origin }]) => origin.startsWith('ETCD_') && !input.given.has(name) && !meansUnset(name, text),

@@ -1,3 +1,4 @@
+import { isServiceLink, refuseProtection } from '@quorate/server/internal';
 import { nearest, readVariables } from '@quorate/server/service';
 import type { ImportInput } from '@quorate/server/service';
 import type { EtcdValues, Findings } from './findings.ts';
@@ -7,12 +8,12 @@ const prefix = 'ETCD_';
 const suffixOf = (flag: string): string => flag.toUpperCase().replaceAll('-', '_');
 const flagNames = new Map([...etcdFlags.keys()].map((name) => [prefix + suffixOf(name), name]));
 
-/** Matches the variables that Kubernetes injects into every pod for a Service whose name begins with "etcd". */
-const serviceLink = /_(?:SERVICE_HOST|SERVICE_PORT(?:_\w+)?|PORT(?:_\d+_(?:TCP|UDP|SCTP)\w*)?)$/u;
+const howToProtect =
+  'For logins, run "etcdctl user add root" and "etcdctl auth enable" on the machine of a member. The flags for TLS are in --help';
 
 /**
- * Reads the `ETCD_` variables that correspond to etcd's flags. Any other name only causes a warning, because container images,
- * Helm charts and clients also use the prefix.
+ * Reads the `ETCD_` variables that correspond to etcd's flags. Any other name is refused only if it asks for protection, because
+ * container images, Helm charts and clients also use the prefix.
  */
 export function readEtcdVariables({ env, table, given, foreign }: ImportInput, findings: Findings): EtcdValues {
   const values: EtcdValues = new Map();
@@ -26,15 +27,21 @@ export function readEtcdVariables({ env, table, given, foreign }: ImportInput, f
           'E_FLAG_VALUE',
           `${variable} ${leftover}. Correct the line that sets it, or give the value as --${name}.`,
         );
-    } else if (serviceLink.test(variable)) links.push(variable);
+    } else if (isServiceLink({ name: variable, text })) links.push(variable);
     else findings.warnings.push(`${variable} matches no etcd flag and has no effect${adviceFor(variable, table)}`);
   }
   if (links.length > 0) findings.warnings.push(`these variables match no etcd flag and have no effect: ${links.join(', ')}`);
+  const unread = [...readVariables(env, prefix), ...readVariables(env, 'ALLOW_NONE_AUTHENTICATION')];
+  findings.problems.push(
+    ...refuseProtection(
+      unread.filter(({ name }) => !flagNames.has(name)),
+      howToProtect,
+    ),
+  );
   return values;
 }
 
 function adviceFor(variable: string, table: ImportInput['table']): string {
-  if (variable === 'ETCD_ROOT_PASSWORD') return '. Create the user with "etcdctl user add root", then run "etcdctl auth enable"';
   const suffix = variable.slice(prefix.length);
   if (table.some(({ name }) => suffixOf(name) === suffix)) return `. Did you mean QUORATE_${suffix}?`;
   const close = nearest(suffix, [...etcdFlags.keys()].map(suffixOf));
