@@ -32,11 +32,6 @@ export class Access {
     this.#insecure = insecure;
   }
 
-  /** True if the HTTP API refuses callers without a token. */
-  get hasTokens(): boolean {
-    return this.#tokens.length > 0;
-  }
-
   /** Returns why an HTTP request with this token is refused, or undefined if it is allowed. */
   httpDenial(level: AccessLevel, socket: Socket, token: string | undefined): string | undefined {
     if (this.#tokens.length === 0) return this.#anonymousDenial(level, socket);

@@ -17,7 +17,7 @@ export async function openConsul(running: RunningMember): Promise<ServiceListene
     // Twice the limit on blocking queries, so that they leave room for other requests.
     maxConnections: 20_000,
     serve: (request, response, target) => api.serve(request, response, target),
-    hasLogin: () => access.hasTokens,
+    hasLogin: () => access.requiresLogin('http'),
     deny(level, request) {
       const { method, socket } = request;
       // A backup is the only privileged read, however its path is spelt.
