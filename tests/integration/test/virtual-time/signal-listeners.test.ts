@@ -44,7 +44,8 @@ async function expectNoListeners(calls: Calls): Promise<void> {
 test("the calls of a member and of a client leave no listener on the caller's signal", async () => {
   await using cluster = await testCluster({ state: counter, size: 1 });
   const member = cluster.members.n1;
-  for (const subject of [member, cluster.connect()])
+  const subjects: Pick<typeof member, 'execute' | 'read' | 'watch' | 'events'>[] = [member, cluster.connect()];
+  for (const subject of subjects)
     await expectNoListeners({
       execute: (options) => subject.execute(add, options),
       read: (options) => subject.read(total, options),
