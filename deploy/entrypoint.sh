@@ -13,6 +13,20 @@ case ${1-} in
     ;;
 esac
 
+# A container's host name says nothing about its machine, so tables would count three containers on one host as three machines.
+# The check applies to a node with a list of several members, and not to subcommands.
+if [ "$service" = table ] && [ -z "${QUORATE_MACHINE-}" ]; then
+  case " $* " in
+    ' '[a-z]* | *' --machine'[=\ ]* | *' --help '* | *' --version '*) ;;
+    *)
+      if printf '%s\n' "${QUORATE_INITIAL_CLUSTER-}" "$@" | grep -Eq ', *[^ ,=/]+ *= *[a-z]+://'; then
+        echo "E_ARGUMENT: a container cannot tell on which machine it runs. Set --machine or QUORATE_MACHINE to the name of its host." >&2
+        exit 64
+      fi
+      ;;
+  esac
+fi
+
 # From these the member derives the name and the addresses that no flag, variable or config file sets, so that all containers can share
 # one configuration.
 export QUORATE_DEFAULT_HOST="${QUORATE_DEFAULT_HOST:-${HOSTNAME:-$(uname -n)}}"

@@ -197,6 +197,15 @@ describe.skipIf(process.platform === 'win32' /* needs sh */)('the entry script',
     expect([await unplaced.ended, unplaced.output()]).toEqual([64, expect.stringContaining('--zone needs a value')]);
   });
 
+  test('refuses a node of a table cluster that does not know its machine', async () => {
+    const { QUORATE_INITIAL_CLUSTER: cluster = '' } = onLoopback(tableConfig.data ?? {}, await freePorts(3));
+    const variables = { HOSTNAME: 'quorate-table-0', QUORATE_INITIAL_CLUSTER: cluster };
+    for (const node of [await enter(variables, 'table'), await enter({}, 'table', '--initial-cluster', cluster)])
+      expect([await node.ended, node.output()]).toEqual([64, expect.stringContaining('Set --machine or QUORATE_MACHINE')]);
+    expect(await (await enter(variables, 'table', 'backup', '--help')).ended).toBe(0);
+    await answers(await enter({ ...variables, QUORATE_MACHINE: 'host-0' }, 'table'), '/livez');
+  });
+
   test('serves https with a certificate, and does not name a single member after its host', async () => {
     const { certFile, keyFile } = createAuthority(scratch(), 'clients')('alone');
     const [port] = await freePorts(1);
