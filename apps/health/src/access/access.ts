@@ -39,9 +39,17 @@ export class Access {
     return "send a token of the member's --token-file as X-Consul-Token, or as a bearer token.";
   }
 
-  /** Like {@link Access.httpDenial}, for a backup. It holds the Redis passwords, so `requirepass` protects it if no token does. */
-  backupDenial(socket: Socket, token: string | undefined, password: string | undefined = token): string | undefined {
-    if (this.#password === undefined || this.#tokens.length > 0) return this.httpDenial('privileged', socket, token);
+  /**
+   * Like {@link Access.httpDenial}, for the status, the membership and backups. They reveal the Redis groups, and to a new member even
+   * their passwords, so `requirepass` protects them if no token does.
+   */
+  operatorDenial(
+    level: AccessLevel,
+    socket: Socket,
+    token: string | undefined,
+    password: string | undefined = token,
+  ): string | undefined {
+    if (this.#password === undefined || this.#tokens.length > 0) return this.httpDenial(level, socket, token);
     if (password !== undefined && this.logsIn(password)) return undefined;
     return "send the requirepass of the member's --sentinel-config as a bearer token, or as the password of a Basic login.";
   }

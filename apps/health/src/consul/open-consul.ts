@@ -18,14 +18,7 @@ export async function openConsul(running: RunningMember): Promise<ServiceListene
     maxConnections: 20_000,
     serve: (request, response, target) => api.serve(request, response, target),
     hasLogin: () => access.requiresLogin('http'),
-    deny(level, request) {
-      const { method, socket } = request;
-      // A backup is the only privileged read, however its path is spelt.
-      const isBackup = level === 'privileged' && (method === 'GET' || method === 'HEAD');
-      return isBackup
-        ? access.backupDenial(socket, tokenOf(request), passwordOf(request))
-        : access.httpDenial(level, socket, tokenOf(request));
-    },
+    deny: (level, request) => access.operatorDenial(level, request.socket, tokenOf(request), passwordOf(request)),
     status: () => summaryOf(running),
     page: statusPageFiles(pageFolder, ['health.css', 'page.mjs', 'lists.mjs']),
     onClose: () => api.reads.stop(),

@@ -9,7 +9,7 @@ it.each([
 ])('with the tokens %j and the requirepass %s, a backup needs the stronger secret', (tokens, password, allowed) => {
   const access = new Access({ tokens, password, insecure: true });
   const socket = { remoteAddress: '127.0.0.1' } as Socket;
-  expect([undefined, '', 'password', 'token'].map((secret) => access.backupDenial(socket, secret) === undefined)).toEqual(
-    allowed,
-  );
+  expect(
+    [undefined, '', 'password', 'token'].map((secret) => access.operatorDenial('privileged', socket, secret) === undefined),
+  ).toEqual(allowed);
 });

@@ -58,14 +58,14 @@ test('a member serves the groups and the password of its file with and without T
   expect(readFileSync(join(directory, 'good.conf'), 'utf8')).toBe(lines.join('\n'));
 }, 60_000);
 
-test('a backup needs the password of the file, and the other HTTP routes do not', async () => {
+test('backups, members and the status need the password of the file, and Consul routes do not', async () => {
   const [port] = await freePorts(1);
   const url = `http://127.0.0.1:${port}`;
   await start('guarded', ['requirepass "two: words"'], `--listen-client-urls=${url}`);
   const statusOf = async (path: string): Promise<number> => (await fetch(`${url}/${path}`)).status;
   await expect.poll(() => statusOf('readyz'), patiently).toBe(200);
-  const paths = ['v1/backup', 'v1/backup/', 'v1/members', 'v1/kv/?keys'];
-  expect(await Promise.all(paths.map(statusOf))).toEqual([403, 403, 200, 200]);
+  const paths = ['v1/backup', 'v1/backup/', 'v1/members', 'status.json', 'v1/kv/?keys'];
+  expect(await Promise.all(paths.map(statusOf))).toEqual([403, 403, 403, 403, 200]);
   writeFileSync(join(directory, 'password'), 'two: words\n');
   const backup = [program, 'backup', 'saved', `--endpoints=${url}`, '--password-file=password'];
   expect((await promisify(execFile)(process.execPath, backup, { cwd: directory })).stdout).toContain('Saved a backup');
