@@ -33,6 +33,7 @@ const numberKey = (batch: number): string => `n${batch.toString(16).padStart(14,
 
 /** A node's database in RocksDB. Reads are synchronous. Commits, their syncs and write stalls are on other threads. */
 export class RocksDatabase implements EngineDatabase {
+  readonly watchedFile: string;
   private readonly binding: Binding;
   private readonly path: string;
   private readonly request: EngineRequest;
@@ -50,6 +51,7 @@ export class RocksDatabase implements EngineDatabase {
   constructor(binding: Binding, path: string, request: EngineRequest) {
     this.binding = binding;
     this.path = path;
+    this.watchedFile = `${path}/CURRENT`;
     this.request = request;
     this.native = binding.RocksDatabase.open(path, { ...nativeOptions, readOnly: request.mode === 'read' });
     this.space = new DiskSpace(this.native, path);

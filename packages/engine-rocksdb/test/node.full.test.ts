@@ -146,8 +146,12 @@ test.each([
   const engine = rocksdb();
   const watched: RecordEngine = {
     ...engine,
+    // The node must not withdraw before the database has failed.
     open: (request) =>
-      engine.open({ ...request, onFailure: (failed) => ((isFailing = true), request.onFailure(failed), (isFailing = false)) }),
+      Object.assign(
+        engine.open({ ...request, onFailure: (failed) => ((isFailing = true), request.onFailure(failed), (isFailing = false)) }),
+        { watchedFile: undefined },
+      ),
   };
   const counter = { name: 'counter', initial: { total: 0 }, apply: (state: { total: number }) => ++state.total };
   let hasWithdrawn = false;
@@ -171,4 +175,18 @@ test.each([
   await expect.poll(() => failures).toEqual(expected);
   // The database cannot be flushed any more.
   await node.close({ timeoutMs: 100 }).catch(({ code }) => expect(code).toBe('E_DATA_DAMAGED'));
+});
+
+test.skipIf(process.platform === 'win32')('a node withdraws while its database is moved away', slow, async () => {
+  const { directory, members } = await stoppedNode();
+  const logs: string[] = [];
+  const [engine, away] = [join(directory, 'engine'), join(scratch(), 'away')];
+  await using node = await open(directory, members, { onEvent: ({ text = '' }) => logs.push(text) });
+  renameSync(engine, away);
+  await expect
+    .poll(() => logs.join('\n'), { timeout: 30_000 })
+    .toMatch(/E_DISK_STALLED: the engine's file .+CURRENT was deleted/u);
+  renameSync(away, engine);
+  await expect.poll(() => logs.join('\n'), { timeout: 30_000 }).toContain('is back in its place');
+  await write(node, round(1));
 });

@@ -92,7 +92,7 @@ export interface Disk {
   size(file: number, done: (bytes: number | Failure) => void): void;
   /**
    * Checks that an open file still has the path under which it was opened or last renamed. It fails with `E_DISK_MISSING` if that name is
-   * missing or the file was deleted, and with `E_DATA_LOCKED` if another process has taken the lock. It passes false if the name may lead to
+   * missing or certainly leads to another file, and with `E_DATA_LOCKED` if another process has taken the lock. It passes false if the name may lead to
    * a copy. Without this optional method, a running member does not notice that its journal was deleted or moved.
    */
   checkName?(file: number, done: (isSame: boolean | Failure) => void): void;

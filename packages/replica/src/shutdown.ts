@@ -9,6 +9,7 @@ import { LastTransfer, type LastTransferParts } from './leadership/last-transfer
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { StopOptions } from './replica.ts';
+import { replaceDeletedSnapshot, type StoppingParts } from './snapshots/snapshot-at-stop.ts';
 import type { SnapshotPull } from './snapshots/snapshot-pull.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
 import type { Startup } from './startup.ts';
@@ -17,10 +18,10 @@ import type { TimeRecorder } from './time/time-recorder.ts';
 /** The components of the member that `Shutdown` uses. */
 export interface ShutdownParts<M> extends LastTransferParts<M> {
   readonly writer: Uses<JournalWriter<M>, 'finish'>;
-  readonly apply: AppliedState;
+  readonly apply: AppliedState & StoppingParts<M>['apply'];
   readonly proposals: Uses<Proposals<M>, 'waiters' | 'refusals'>;
   readonly reads: Uses<Reads<M>, 'pending'>;
-  readonly snapshots: Uses<Snapshots<M>, 'abandon'>;
+  readonly snapshots: Uses<Snapshots<M>, 'abandon' | 'current' | 'calls'>;
   readonly pull: Uses<SnapshotPull<M>, 'cancel'>;
   readonly clientServer: Uses<NativeClientServer<M>, 'flush'> | undefined;
   readonly startup: Uses<Startup<M>, 'listening' | 'closeStorage' | 'done'>;
@@ -46,6 +47,8 @@ export class Shutdown<M> {
   private recordDueMs: number | undefined;
   /** Defined if this stop ends with a snapshot. */
   private snapshot: ShutdownParts<M>['deploySnapshots'];
+  /** The last step of an orderly stop, which replaces a deleted snapshot. */
+  private lastStep: 'none' | 'due' | 'begun' | 'awaited' | 'done' = 'none';
 
   constructor(parts: ShutdownParts<M>) {
     this.parts = parts;
@@ -77,7 +80,7 @@ export class Shutdown<M> {
     member.post(() => {
       if (!wasRunning) return;
       proposals.refusals.giveUpWaiting('this member began to shut down');
-      if (options.handOver) this.snapshot = this.parts.deploySnapshots;
+      if (options.handOver) [this.snapshot, this.lastStep] = [this.parts.deploySnapshots, 'due'];
       if (options.handOver && this.parts.time.beforeStop())
         this.recordDueMs = member.now() + scaledWaitMs(recordTimeoutMs, member.protocols.core.electionTimeoutMs);
       if (options.handOver && member.leading && !hasFixedLeader(member.protocols.core))
@@ -98,7 +101,17 @@ export class Shutdown<M> {
     const finished = proposals.waiters.pending === 0 && reads.pending === 0 && apply.unapplied === 0;
     if (now >= (this.recordDueMs ?? now) || !this.parts.time.isOverdue) this.recordDueMs = undefined;
     const isQuiet = transferDone && finished && this.recordDueMs === undefined;
-    if (now >= this.deadlineMs || this.mayClose(isQuiet, now)) this.close();
+    if (this.lastStep === 'due' && now < this.deadlineMs && this.mayClose(isQuiet, now)) this.beginLastStep();
+    if (now >= this.deadlineMs || this.lastStep === 'done' || (this.lastStep === 'none' && isQuiet)) this.close();
+  }
+
+  private beginLastStep(): void {
+    this.lastStep = 'begun';
+    replaceDeletedSnapshot(this.parts, () => {
+      if (this.lastStep === 'awaited') this.parts.member.request();
+      this.lastStep = 'done';
+    });
+    if (this.lastStep === 'begun') this.lastStep = 'awaited';
   }
 
   private mayClose(isQuiet: boolean, now: number): boolean {

@@ -1,4 +1,4 @@
-import { encodeText, invariant, isFailure } from '@quorate/interface';
+import { encodeText, invariant, isFailure, lostDataAdvice } from '@quorate/interface';
 import type {
   Config,
   Disk,
@@ -32,6 +32,7 @@ import { decodeGenesis, encodeGenesis, readMember, writeGenesis, writeMark } fro
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions, GivenOptions } from './options.ts';
 import { makeDataDirectory } from './identity/make-directory.ts';
+import { deletion, findDeleted } from './presence/deleted-files.ts';
 import { guardedDisk } from './presence/guarded-disk.ts';
 import { JournalPresence } from './presence/journal-presence.ts';
 import { readRepair, writeRepair } from './repair/repair-file.ts';
@@ -63,6 +64,8 @@ export function fileStorage(options: GivenOptions): Storage {
 
 /** How often a write waits for space before it stops the member. A snapshot never waits, because it can be taken again. */
 const maxSpaceWaits = 20;
+/** A node may have thousands of snapshots, so each check of the journal looks for only so many files. */
+const filesPerCheck = 32;
 
 /** The storage of a plain member. The shared storage extends it, and replaces its journal. */
 export class FileStorage implements Storage {
@@ -73,6 +76,8 @@ export class FileStorage implements Storage {
   readonly #options: Required<FileStorageOptions>;
   readonly #smallFiles: SmallFiles;
   #scrub: Scrub | undefined;
+  /** The files that the next checks of the journal look for. Undefined during a search. */
+  #unchecked: ScrubTarget[] | undefined = [];
   #journal: Journal | undefined;
   #snapshots: FileSnapshotStore | undefined;
   #identity: Identity | undefined;
@@ -89,7 +94,7 @@ export class FileStorage implements Storage {
   #closing: Done[] = [];
 
   constructor(given: Required<FileStorageOptions>) {
-    this.#presence = new JournalPresence(given);
+    this.#presence = new JournalPresence(given, () => this.#repairDeleted());
     const options = { ...given, disk: guardedDisk(given.disk, this.#presence) };
     this.#reserve = new DiskReserve(options);
     this.#options = { ...options, disk: reservedDisk(options, this.#reserve, maxSpaceWaits) };
@@ -130,6 +135,7 @@ export class FileStorage implements Storage {
 
   setAside(label: number, done: Done): void {
     invariant(!this.#locked, 'the storage must be closed');
+    this.#smallFiles.forget();
     this.#rewriteLocked(done, (finish) => setAside(this.#options.disk, this.#options.directory, label, finish));
   }
 
@@ -289,21 +295,47 @@ export class FileStorage implements Storage {
   }
 
   scrub(intervalMs: number, report: (event: ScrubEvent) => void): () => void {
-    const written: Done = (failed) => {
-      if (failed !== undefined) this.#options.report(`${failed.code}: a damaged file could not be written again: ${failed.text}`);
-    };
-    const targets = (): ScrubTarget[] => [
-      ...this.#smallFiles.targets((write) => this.#rewrite(written, write)),
-      ...this.journalTargets(this.#options.directory),
-    ];
-    const scrub = new Scrub({ ...this.#options, presence: this.#presence }, targets, intervalMs, report);
-    this.#scrub = scrub;
+    const scrub = this.#newScrub(intervalMs, report);
     scrub.begin();
     return () => scrub.stop();
   }
 
-  watchFiles(report: (problem: Failure | undefined) => void): () => void {
-    return this.#presence.begin(report);
+  #newScrub(intervalMs: number, report: (event: ScrubEvent) => void): Scrub {
+    return (this.#scrub = new Scrub({ ...this.#options, presence: this.#presence }, () => this.#targets(), intervalMs, report));
+  }
+
+  #targets(): ScrubTarget[] {
+    const written: Done = (failed) => {
+      if (failed !== undefined) this.#options.report(`${failed.code}: a damaged file could not be written again: ${failed.text}`);
+    };
+    return [
+      ...this.#smallFiles.targets((write) => this.#rewrite(written, write)),
+      ...this.journalTargets(this.#options.directory),
+    ];
+  }
+
+  #rewritableFiles(): ScrubTarget[] {
+    return this.#targets().filter(({ isRewritable }) => isRewritable);
+  }
+
+  watchFiles(report: (problem: Failure | undefined) => void, engineFile?: string): () => void {
+    return this.#presence.begin(report, engineFile);
+  }
+
+  /** Has files that were deleted beside an intact journal written anew, by the scrub's repair, even if its passes are turned off. */
+  #repairDeleted(): void {
+    if (this.#unchecked === undefined) return;
+    const queue = this.#unchecked.length > 0 ? this.#unchecked : this.#rewritableFiles();
+    this.#unchecked = undefined;
+    const warn = (event: ScrubEvent): void => void (event.type === 'found' && this.#options.report(event.text));
+    findDeleted(this.#options.disk, queue, filesPerCheck, (deleted) => {
+      this.#unchecked = queue;
+      if (deleted.length === 0) return;
+      this.#presence.mayBeMissing((isAllGone) => {
+        if (isAllGone || this.#closing.length > 0 || !this.#locked) return;
+        for (const file of deleted) (this.#scrub ?? this.#newScrub(0, warn)).repair(file, deletion(file));
+      });
+    });
   }
 
   /** Returns the segments and snapshots that the scrub verifies. */
@@ -329,20 +361,27 @@ export class FileStorage implements Storage {
   close(done: (failed?: Failure) => void): void {
     this.#closing.push(done);
     if (this.#closing.length > 1) return;
-    this.#presence.end(() => {
-      if (this.#inFlight > 0) this.#whenIdle = () => this.#close();
-      else this.#close();
-    });
+    this.#scrub?.stop();
+    [this.#scrub, this.#unchecked] = [undefined, []];
+    this.#presence.end((isPresent, loss) =>
+      findDeleted(this.#options.disk, isPresent ? this.#rewritableFiles() : [], Number.POSITIVE_INFINITY, (deleted) => {
+        for (const file of deleted) file.repair(deletion(file));
+        if (this.#inFlight > 0) this.#whenIdle = () => this.#close(deleted, loss);
+        else this.#close(deleted, loss);
+      }),
+    );
   }
 
-  #close(): void {
+  #close(deleted: readonly ScrubTarget[], loss: Failure | undefined): void {
     const finish = (failed?: Failure): void => {
+      const lost = deleted.find((file) => file.isNeeded());
+      const unsaved = loss ?? (lost && deletion(lost, `and was not written anew before the end. ${lostDataAdvice}`));
       const waiting = this.#closing;
       this.#closing = [];
       // Without its directory, a storage has nothing to leave in order.
       const isMoot = this.#presence.isMissing && failed?.code === 'E_DISK_MISSING';
       this.#presence.isMissing = false;
-      for (const done of waiting) done(isMoot ? undefined : failed);
+      for (const done of waiting) done(unsaved ?? (isMoot ? undefined : failed));
     };
     const release = (failed?: Failure): void => this.#unlock((unlockFailure) => finish(failed ?? unlockFailure));
     this.#snapshots?.retire();

@@ -48,6 +48,8 @@ export interface SnapshotStore {
    * snapshot is finished.
    */
   removeAllBut(ids: readonly string[]): void;
+  /** Passes true if another program has deleted this snapshot. A member that stops asks, and then takes a new one. It may call back at once. */
+  checkDeleted?(id: string, done: (isDeleted: boolean) => void): void;
 }
 
 /** Writes one snapshot. Wait for each call to complete before making the next. */

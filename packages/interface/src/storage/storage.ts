@@ -203,8 +203,9 @@ export interface Storage {
    * Begins to check that a restart would find the journal. `report` gets `E_DISK_MISSING` once the journal is gone, at which
    * the member withdraws, and undefined if it is back. Any other failure ends the member. The replica calls this once it has started, and
    * the returned function when it ends. Without this optional method, a member goes on acknowledging writes into deleted files.
+   * `engineFile` is the path of a file of a node's engine, whose loss counts like that of the journal.
    */
-  watchFiles?(report: (problem: Failure | undefined) => void): () => void;
+  watchFiles?(report: (problem: Failure | undefined) => void, engineFile?: string): () => void;
   /** The log. Like `snapshots`, it may be used once `open` has completed. */
   readonly journal: Journal;
   readonly snapshots: SnapshotStore;

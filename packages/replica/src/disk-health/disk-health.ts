@@ -23,7 +23,7 @@ const missingReason = 'E_DISK_STALLED: the journal of the refusing end was delet
 const stalledAdvice = 'the disk of this member does not complete writes, so it follows no leader. Ask another member.';
 const missingAdvice = 'the journal of this member was deleted or moved, so it follows no leader. Ask another member.';
 const missingRemedy =
-  'Do not stop this process, because its memory may hold the last copy. Move the directory back if it still exists. If no quorum is left, ' +
+  'Do not stop this process, because its memory may hold the last copy. Move the directory back if it still exists, in place of any copy. If no quorum is left, ' +
   'take a local backup at every member, and restore the most advanced one. The manual has the steps, under "A deleted data directory".';
 
 type Target = Pick<DiskHealth<unknown>, 'report' | 'rank'> & {

@@ -66,7 +66,8 @@ export class DamageRepair<M> {
     if (member.diskHealth.refusal !== undefined) return void (this.failedSnapshots = 0);
     // Stopping discards the state in memory, which only helps if others have it.
     const hasOthers = member.leader !== undefined && member.roster.config.voters.some((id) => id !== member.options.self);
-    if (this.failedSnapshots >= maxFailedSnapshots && hasOthers) throw new MemberStop(damage);
+    // Whoever has deleted this member's snapshot may have deleted theirs too.
+    if (this.failedSnapshots >= maxFailedSnapshots && hasOthers && damage.code !== 'E_SNAP_MISSING') throw new MemberStop(damage);
     this.isBusy = true;
     const takeSnapshot = (): void => snapshots.calls.begin(apply.applied, Infinity, (error) => this.ended(error));
     if (apply.applied > (snapshots.current?.index ?? 0)) return takeSnapshot();

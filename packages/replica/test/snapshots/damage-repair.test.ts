@@ -16,7 +16,7 @@ function scene(voters: number[]) {
   };
   const calls = { begin: (_index: number, _deadlineMs: number, done: () => void) => begun.push(done) };
   new DamageRepair({ member, apply: { applied: 5 }, snapshots: { calls } } as never).begin();
-  return { member, begun, damage: () => journal.onDamage({ code: 'E_DATA_DAMAGED', text: 'a bad entry' }) };
+  return { member, begun, damage: (code = 'E_DATA_DAMAGED') => journal.onDamage({ code, text: 'a bad entry' }) };
 }
 
 test('damage causes one snapshot at a time, and none during a shutdown', () => {
@@ -51,6 +51,7 @@ test('after three failed snapshots a member gives up its state, unless no other 
       begun.shift()?.(new Error('the disk is full'));
     }
   expect(withOthers.damage).toThrow('a bad entry');
+  expect(() => withOthers.damage('E_SNAP_MISSING')).not.toThrow();
   alone.damage();
   expect(alone.begun).toHaveLength(1);
 });

@@ -1,8 +1,10 @@
-import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeHost } from '@quorate/host/node';
-import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
+import { failure } from '@quorate/interface';
+import type { Disk } from '@quorate/interface';
+import { fileSharedStorage, fileStorage, nodeDisk } from '@quorate/storage-file';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { refuse } from '../../../../tests/support/refuse-files.ts';
 import { inspectBackup, openMember, openNode } from '../../src/index.ts';
@@ -11,6 +13,7 @@ const state = { name: 'counter', initial: { total: 0 }, apply: (counter, _paddin
 const call = { timeoutMs: 30_000 };
 let root: string;
 let logs: string[];
+let disk: Disk;
 const at = (name = 'data'): string => join(root, name);
 beforeEach(() => void ([root, logs] = [mkdtempSync(join(tmpdir(), 'quorate-test-')), []]));
 afterEach(() => {
@@ -24,6 +27,7 @@ function optionsWith(create) {
   const fast = { ...host, monotonicMs: () => 20 * host.monotonicMs(), at: (ms, run) => host.at(ms / 20, run) };
   const storage = create({
     directory: at(),
+    disk: (disk = nodeDisk()),
     segmentBytes: 65_536,
     report: (text) => logs.push(text),
     host: { endOfTurn: setImmediate, ...fast },
@@ -34,14 +38,19 @@ function optionsWith(create) {
 
 async function member(more = {}) {
   const opened = await openMember({ ...optionsWith(fileStorage), state, ...more });
-  return { counter: opened, close: () => opened.close(), backUp: (file) => opened.backup(file, { consistency: 'local' }) };
+  return {
+    counter: opened,
+    close: () => opened.close(),
+    closeInTime: () => opened.close(),
+    backUp: (file) => opened.backup(file, { consistency: 'local' }),
+  };
 }
 
-async function node() {
-  const opened = await openNode({ ...optionsWith(fileSharedStorage), machines: { state } });
+async function node(more = {}) {
+  const opened = await openNode({ ...optionsWith(fileSharedStorage), machines: { state }, ...more });
   const counter = await opened.createGroup('counter', { machine: 'state', ...call });
   const backUp = (file) => opened.backupGroup('counter', file, { consistency: 'local' });
-  return { counter, close: () => opened.close({ timeoutMs: 200 }), backUp };
+  return { counter, close: () => opened.close({ timeoutMs: 200 }), closeInTime: () => opened.close(), backUp };
 }
 
 const logged = (words: RegExp) => expect.poll(() => logs.join('\n')).toMatch(words);
@@ -65,6 +74,79 @@ describe.skipIf(process.platform === 'win32').each([
     const again = await open();
     expect(await again.counter.execute('', call)).toBe(3);
     await again.close();
+  });
+
+  /** Opens a counter at 1 that has a snapshot, which the close before has taken. */
+  async function withSnapshot(more = {}) {
+    const first = await open();
+    await first.counter.execute('', call);
+    await first.closeInTime();
+    const second = await open(more);
+    expect(await second.counter.read(({ total }) => total, call)).toBe(1);
+    return second;
+  }
+  const find = (pattern: string): string[] => globSync(pattern, { cwd: at() });
+  const erase = (pattern: string): void => {
+    expect(find(pattern)).not.toEqual([]);
+    for (const path of find(pattern)) rmSync(join(at(), path), { recursive: true });
+  };
+  const copy = (from: string, to: string): void =>
+    cpSync(from, to, { recursive: true, filter: (name) => !/lock[^/]*$/u.test(name) });
+  const losses = [
+    ['**/*.snapshot', '**/*.snapshot'],
+    ['{snapshots,replicas}', '**/*.snapshot'],
+    ['identity', 'identity'],
+  ];
+
+  test.each(losses)('writes %s anew while it is idle, without a scrub', async (pattern, needed) => {
+    const { closeInTime } = await withSnapshot({ scrubIntervalMs: 0 });
+    const count = find(needed).length;
+    erase(pattern);
+    await logged(/was deleted, so it is written anew/u);
+    await expect.poll(() => find(needed).length).toBe(count);
+    await closeInTime();
+    const again = await open();
+    expect(await again.counter.execute('', call)).toBe(2);
+    await again.close();
+  });
+
+  test.each(losses)('writes %s anew if it closes at once', async (pattern) => {
+    const { closeInTime } = await withSnapshot();
+    erase(pattern);
+    await closeInTime();
+    const again = await open();
+    expect(await again.counter.execute('', call)).toBe(2);
+    await again.close();
+  });
+
+  test('fails its close if it cannot replace its deleted snapshot', async () => {
+    const { closeInTime } = await withSnapshot({ onFailure() {} });
+    erase('**/*.snapshot');
+    vi.spyOn(disk, 'rename').mockImplementation((_from, _to, done) => done(failure('E_DISK_IO', 'no rename', 74)));
+    await expect(closeInTime()).rejects.toThrow(/E_SNAP_MISSING: .+ was not written anew/u);
+  });
+
+  test('withdraws from a copy of its directory, also after a new segment there', async () => {
+    const { counter, close, backUp } = await open();
+    await counter.execute('', call);
+    renameSync(at(), at('moved'));
+    copy(at('moved'), at());
+    const large = () => counter.execute('x'.repeat(40_000), { timeoutMs: 500 }).catch(() => 1);
+    const acknowledged = Math.max(await large(), await large());
+    await logged(/deleted or moved.*in place of any copy/u);
+    await expect(counter.execute('', call)).rejects.toMatchObject({ outcome: 'not-applied' });
+    await backUp(at('saved'));
+    expect((await inspectBackup(at('saved'), { state })).state.total).toBeGreaterThanOrEqual(acknowledged);
+    await close();
+  });
+
+  test('fails its close just after its journal alone was removed', async () => {
+    const { counter, closeInTime } = await open({ onFailure() {} });
+    await counter.execute('', call);
+    erase('journal');
+    // On a slow machine, the member has withdrawn first.
+    const told = await closeInTime().then(() => logs.join('\n'), String);
+    expect(told).toContain('was deleted or moved');
   });
 
   test('refuses the commands of a leader task', async () => {

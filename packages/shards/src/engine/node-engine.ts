@@ -76,6 +76,9 @@ export class NodeEngine {
       ...(inner.scrub && {
         scrub: (intervalMs, report) => (inner as Required<SharedStorage>).scrub(intervalMs, (this.reportScrub = report)),
       }),
+      ...(inner.watchFiles && {
+        watchFiles: (report) => (inner as Required<SharedStorage>).watchFiles(report, this.database?.watchedFile),
+      }),
       ...(inner.setAside && { setAside: (label, done) => this.setAside(label, done) }),
     });
   }
@@ -181,8 +184,8 @@ export class NodeEngine {
   }
 
   /**
-   * A failure of the database ends the node, unless the journal has vanished together with the database's files: the node's groups then
-   * live only in its memory. The storage needs a few seconds to prove that, and the node ends once the journal is in its place.
+   * A failure of the database ends the node, unless its files have vanished: no start would succeed, so the node's groups then live only
+   * in its memory. The storage needs a few seconds to prove that, and the node ends once the files are in their place.
    */
   private failed(problem: Failure): void {
     const { host } = this.setup;

@@ -31,6 +31,8 @@ export interface EngineRequest {
 
 /** A database that looks after its disk. Its commits wait while that is full. */
 export interface EngineDatabase extends RecordDatabase {
+  /** The path of a file that exists as long as the database does. The node withdraws while it is missing. */
+  readonly watchedFile?: string | undefined;
   /** The free space beyond what compactions and `pendingBytes` of changes need. It is cheap, and may be negative. */
   roomBytes(pendingBytes: number): number;
   /** Begins to free the space of deleted records, unless that is under way or pointless. At most `liveBytes` of records are left. */

@@ -11,7 +11,14 @@ export function checkName(calls: FileCalls, { fd, path, hadLinks }: OpenFile, do
     calls.run<Stats>({ name: 'fstat', args: [fd] }, (error, own) => {
       if (error) done(diskFailure('stat', path, error));
       else if (hadLinks && own.nlink === 0) done(diskFailure('stat', path, { code: 'ENOENT', message: 'no links' }));
-      else done(own.ctimeMs === named.ctimeMs);
+      else if (own.ctimeMs === named.ctimeMs) done(true);
+      else if (own.ino === named.ino) done(false);
+      // Some file systems change inode numbers, and a write between the two calls changes the time. But then the name shows that write too.
+      else
+        calls.run<Stats>({ name: 'stat', args: [path] }, (gone, again) => {
+          const isCopy = !gone && again.ctimeMs === named.ctimeMs;
+          done(isCopy && diskFailure('stat', path, { code: 'ENOENT', message: 'replaced by a copy' }));
+        });
     });
   });
 }

@@ -5,7 +5,16 @@ import type { Done } from '../io/whole-file.ts';
 import { readRepair } from './repair-file.ts';
 
 /** What belongs to the member besides `identity`. The lock, the reserve and the operator's own files stay. */
-const ownNames = ['journal', 'snapshots', 'replicas', 'engine', 'lives', 'genesis.json', 'forced', 'restored'];
+export const ownNames: readonly string[] = [
+  'journal',
+  'snapshots',
+  'replicas',
+  'engine',
+  'lives',
+  'genesis.json',
+  'forced',
+  'restored',
+];
 
 /**
  * Moves the member's files into the subdirectory `damaged-LABEL`, and deletes the obsolete ones of earlier repairs. A repeated call completes

@@ -11,6 +11,8 @@ export interface ScrubTarget {
   readonly path: string;
   /** Damage that recovery has found already. */
   readonly damage?: Failure | undefined;
+  /** True if the member's memory can replace the whole file, should it be deleted. */
+  readonly isRewritable?: boolean;
   /** False once the file is obsolete or was replaced. Whatever a check has found by then does not count. */
   isNeeded(): boolean;
   /** True while damage from the file lives on elsewhere. Default: never. */
@@ -111,10 +113,15 @@ export class Scrub {
   }
 
   #found(target: ScrubTarget, damage: Failure): void {
+    if (damageCodes.test(damage.code)) this.repair(target, damage);
+    else if (!this.#damaged.has(target.path))
+      this.#report({ type: 'skipped', text: `${damage.code}: the scrub could not check ${target.path}: ${damage.text}` });
+  }
+
+  /** Has a file repaired, unless that is under way. It needs no `begin`. */
+  repair(target: ScrubTarget, damage: Failure): void {
     const { path } = target;
     if (this.#damaged.has(path)) return;
-    if (!damageCodes.test(damage.code))
-      return this.#report({ type: 'skipped', text: `${damage.code}: the scrub could not check ${path}: ${damage.text}` });
     this.#damaged.add(path);
     const what = damage.text.replace(lostDataAdvice, 'Check the disk.');
     this.#report({ type: 'found', text: `${damage.code}: found damage, and began to repair it: ${what}` });

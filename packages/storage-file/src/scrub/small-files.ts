@@ -29,6 +29,11 @@ export class SmallFiles {
     this.#contents.set(name, { bytes });
   }
 
+  /** Called when the files were set aside, so that none of them comes back. */
+  forget(): void {
+    this.#contents.clear();
+  }
+
   /** Replaces a file atomically. */
   write(name: Name, bytes: Uint8Array, done: Done): void {
     const { disk, directory } = this.#location;
@@ -38,7 +43,7 @@ export class SmallFiles {
     });
   }
 
-  /** `enqueue` must run a write after all earlier ones. A missing file is not written again: its directory may have been wiped. */
+  /** `enqueue` must run a write after all earlier ones. */
   targets(enqueue: (write: (done: Done) => void) => void): ScrubTarget[] {
     return [...this.#contents].map(([name, content]) => {
       const path = `${this.#location.directory}/${name}`;
@@ -60,7 +65,7 @@ export class SmallFiles {
           else done();
         });
       };
-      return { path, isNeeded, check, repair };
+      return { path, isRewritable: true, isNeeded, check, repair };
     });
   }
 }

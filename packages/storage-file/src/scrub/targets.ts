@@ -60,7 +60,7 @@ export function snapshotTargets(
       }),
     );
   };
-  return [{ path, isNeeded: () => current()?.id === meta.id, check, repair }];
+  return [{ path, isRewritable: !isCheckpointId(meta.id), isNeeded: () => current()?.id === meta.id, check, repair }];
 }
 
 /** Checks a copy of a segment's description by the rules of recovery, up to the batches that were durable when it was made. */

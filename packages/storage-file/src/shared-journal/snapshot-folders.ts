@@ -4,6 +4,7 @@ import { isCheckpointId, isOwnSnapshotId } from '@quorate/interface/internal';
 import { inOrder } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
+import { checkDeleted } from '../presence/deleted-files.ts';
 import { stale } from '../recovery/inventory.ts';
 import { createFileSnapshots, removeOwnPartials } from '../snapshots/file-snapshots.ts';
 import type { FileSnapshotStore } from '../snapshots/file-snapshots.ts';
@@ -156,6 +157,10 @@ class ReplicaSnapshots implements SnapshotStore {
 
   removeAllBut(ids: readonly string[]): void {
     if (this.#hasFolder) this.#store().removeAllBut(ids);
+  }
+
+  checkDeleted(id: string, done: (isDeleted: boolean) => void): void {
+    checkDeleted(this.#context.disk, snapshotPath({ directory: this.#folder() }, id), done);
   }
 
   close(): void {

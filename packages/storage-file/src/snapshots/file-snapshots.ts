@@ -4,6 +4,7 @@ import { checkSnapshotMeta, isOwnSnapshotId } from '@quorate/interface/internal'
 import { inOrder, loop } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
+import { checkDeleted } from '../presence/deleted-files.ts';
 import {
   blockBytes,
   damagedSnapshot,
@@ -138,6 +139,10 @@ class FileSnapshots implements FileSnapshotStore {
         if (id !== undefined && !ids.includes(id)) disk.remove(`${directory}/${name}`, () => undefined);
       }
     });
+  }
+
+  checkDeleted(id: string, done: (isDeleted: boolean) => void): void {
+    checkDeleted(this.#context.disk, snapshotPath(this.#context, id), done);
   }
 
   close(): void {

@@ -35,8 +35,18 @@ export function openSnapshotWriter(
 ): void {
   const { disk, directory } = context;
   const path = `${directory}/${request.meta.id}.partial`;
-  const create = (): void =>
+  // Somebody may have deleted the folder to free space.
+  const makeFolder = (missing: Failure): void =>
+    inOrder(
+      [
+        (next) => disk.makeDirectory(directory, next),
+        (next) => disk.syncDirectory(directory.slice(0, directory.lastIndexOf('/')), next),
+      ],
+      (failed) => (failed === undefined ? create(false) : done(missing)),
+    );
+  const create = (isFirst = true): void =>
     createAnew(disk, path, (file) => {
+      if (isFailure(file) && file.code === 'E_DISK_MISSING' && isFirst) return makeFolder(file);
       if (isFailure(file)) return done(file);
       // A snapshot taken locally bypasses the page cache, because it is usually replaced without being read. One fetched from a
       // peer (`resume`) is read back immediately.

@@ -209,6 +209,16 @@ describe.skipIf(process.platform === 'win32')('a journal', () => {
     expect(reports).toEqual(['E_DISK_MISSING', undefined]);
   });
 
+  it('fails its close just after a copy has replaced it', async () => {
+    const { directory, segment, move, append, close } = await watched();
+    move();
+    copy(`${directory}.old`, directory);
+    const changedMs = (name: string): number => fs.statSync(name).ctimeMs;
+    const original = segment.replace(directory, `${directory}.old`);
+    await expect.poll(() => append().then(() => changedMs(original) > changedMs(segment))).toBe(true);
+    expect(await close()).toMatchObject({ code: 'E_DISK_MISSING' });
+  });
+
   it('changes nothing in the directory of a new member at the same path', async () => {
     const old = await watched();
     erase(old.directory);
