@@ -3,6 +3,7 @@ import type { Wire } from './binding.ts';
 import { frameKinds, laneOf, placeholderPayload, type FrameKind } from './frame-kinds.ts';
 import type { LinkHost } from './link-host.ts';
 import type { LinkOptions } from './link-options.ts';
+import { allowNetAdvice } from './listen-failure.ts';
 
 /** What a connection needs from the link table, which makes all decisions about connections. */
 export interface ConnectionOwner {
@@ -191,7 +192,8 @@ export class Connection {
    * attempt may have advice in a second line.
    */
   closed(error: string): void {
-    const [cause, advice = 'Start the member there, or correct the address.'] = error.split('\n', 2);
+    const usual = error === 'ERR_ACCESS_DENIED' ? `${allowNetAdvice}.` : 'Start the member there, or correct the address.';
+    const [cause, advice = usual] = error.split('\n', 2);
     if (this.state === 'connecting') this.end(`E_UNREACHABLE: no connection (${cause}). ${advice}`, { report: true });
     else if (this.state === 'up') this.end(error === '' ? 'closed by the other end' : `E_CONNECTION: ${error}`);
     // An inbound connection that closes before it is admitted is usually a health check or a port scan, so it is not logged.

@@ -1,5 +1,6 @@
 import type { LinkHost } from './link-host.ts';
 import type { Lookup } from './resolve-with.ts';
+import { allowNetAdvice } from './listen-failure.ts';
 
 /** What is known about a host name. */
 export interface Resolution {
@@ -83,6 +84,7 @@ export class HostNames {
       entry.freshUntilMs = now + Math.min(now - askedMs, maxFreshMs);
       entry.failure = undefined;
       if (!error && found.length > 0) entry.addresses = found.map(({ address }) => address);
+      else if (error?.code === 'ERR_ACCESS_DENIED') entry.failure = `E_LOOKUP_FAILED: ${allowNetAdvice}.`;
       else
         entry.failure = `E_LOOKUP_FAILED: the lookup of ${name} failed (${error?.code ?? error?.message ?? 'no address'}). Check the name and the name servers, or use an IP address.`;
       for (const finish of Array.from(entry.waiting)) if (entry.waiting.has(finish)) finish();

@@ -1,12 +1,16 @@
 import type { TransportFailure } from '@quorate/interface';
 import { formatTcpUrl, type TcpAddress } from './tcp-address.ts';
 
+/** The advice for `ERR_ACCESS_DENIED`, with which Node's permission model refuses to listen, to dial and to look a name up. */
+export const allowNetAdvice = "Node's permission model denies the network. Run Node with --allow-net";
+
 const listenTexts: Readonly<Record<string, readonly [code: string, text: string]>> = {
   EADDRINUSE: [
     'E_ADDRESS_IN_USE',
     'another process listens there, or this one does already. Stop that listener, or choose another address',
   ],
   EACCES: ['E_ADDRESS_DENIED', 'this user may not listen there. Choose a port above 1023'],
+  ERR_ACCESS_DENIED: ['E_ADDRESS_DENIED', allowNetAdvice],
   EADDRNOTAVAIL: ['E_ADDRESS_UNAVAILABLE', 'this machine has no such address. Use the address of one of its network interfaces'],
   EAFNOSUPPORT: [
     'E_ADDRESS_UNAVAILABLE',

@@ -1,6 +1,7 @@
 const addressProblems: Readonly<Record<string, readonly [code: string, advice: string]>> = {
   EADDRINUSE: ['E_ADDRESS_IN_USE', 'Another process listens there: stop it, or choose another address'],
   EACCES: ['E_ADDRESS_DENIED', 'This user may not listen there: choose a port above 1023'],
+  ERR_ACCESS_DENIED: ['E_ADDRESS_DENIED', "Node's permission model denies the network: run Node with --allow-net"],
   EADDRNOTAVAIL: ['E_ADDRESS_UNAVAILABLE', 'This machine has no such address: use the address of one of its network interfaces'],
   ENOTFOUND: ['E_ADDRESS_UNKNOWN', 'The host name cannot be resolved: check its spelling, or use an IP address'],
   EAI_AGAIN: ['E_ADDRESS_UNKNOWN', 'The host name cannot be resolved at the moment: check its spelling, or use an IP address'],

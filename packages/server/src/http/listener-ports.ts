@@ -2,6 +2,7 @@ import { lookup } from 'node:dns';
 import type { Server } from 'node:net';
 import { ConsensusError } from '@quorate/interface';
 import { checkOptionNames } from '@quorate/interface/internal';
+import { failure } from '@quorate/interface';
 import { createWarningLog, listenFailure, openPorts, resolveWith } from '@quorate/links';
 import type { PortOpener, TcpAddress } from '@quorate/links';
 import { acceptTls, Certificates } from '@quorate/transport-tcp';
@@ -131,7 +132,7 @@ function openAll<S extends Server>(urls: readonly string[], options: ListenerPor
     openPorts(opener, urls.map(addressOf), {
       trouble: (text) => options.trouble?.(text),
       done(result) {
-        if ('code' in result) reject(cause ?? new Error(result.text));
+        if ('code' in result) reject(cause ?? Object.assign(new Error(result.text), failure(result.code, result.text, 78)));
         else {
           const bound = result.map(({ address }, i) => withPort(urls[i] ?? '', address.port));
           resolve({ urls: bound, servers: servers.filter(({ listening }) => listening) });

@@ -126,3 +126,22 @@ test("what Node's permission model denies is reported as that", async () => {
   expect(lines[2]).toMatch(/^E_TRANSPORT: .*without --permission/u);
   expect(lines[3]).toMatch(/^E_BACKUP_FILE: .*--allow-fs-write/u);
 });
+
+test.runIf(process.allowedNodeEnvironmentFlags.has('--allow-net'))(
+  'without --allow-net, every use of the network names it',
+  async () => {
+    const lines = await run(
+      `const { connect, openNode } = await import(${built('server')});
+    const report = (error) => console.log(error.message);
+    await attempt();
+    await openNode({ name: 'n1', members: options.members, storage: 'memory', machines: { state } }).catch(report);
+    await Promise.all([options.members.n1, options.members.n1.replace('127.0.0.1', 'localhost')].map(async (url) => {
+      const client = connect(url);
+      await client.execute(1, { timeoutMs: 3000 }).catch(report);
+      await client.close();
+    }));`,
+      () => ['--permission', '--allow-fs-read=*'],
+    );
+    expect(lines).toEqual(Array.from({ length: 4 }, () => expect.stringContaining('Run Node with --allow-net')));
+  },
+);
