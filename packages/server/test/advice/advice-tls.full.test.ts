@@ -85,3 +85,13 @@ test.each([
   expect(JSON.stringify(problemsOf(wrong))).toContain(advice);
   expect(problemsOf(right)).toEqual([]);
 });
+
+test('a key of 1,024 bits is told to be longer, and then accepted', () => {
+  const withBits = (bits: number): string[] => {
+    const request = `req -x509 -newkey rsa:${bits} -nodes -subj /CN=n1 -keyout rsa-key -out rsa-cert`;
+    execFileSync('openssl', request.split(' '), { cwd, stdio: 'pipe' });
+    return problemsOf([https, `cert-file=${cwd}/rsa-cert`, `key-file=${cwd}/rsa-key`]).map(({ text }) => text);
+  };
+  expect(withBits(1024)).toEqual([expect.stringMatching(/too weak .+ RSA with at least 2,048 bits/u)]);
+  expect(withBits(2048)).toEqual([]);
+});

@@ -135,13 +135,17 @@ function withKeyPair(
   return loaded ?? { options: shared, context: createSecureContext(shared) };
 }
 
-/** Reads and parses a file. An error names the file, and ends with "Put a readable `wanted`". */
+const weakAdvice =
+  'Its certificate, or one of its chain, is too weak for OpenSSL. Issue it anew with SHA-256, and with a key of ECDSA or of RSA with at least 2,048 bits.';
+
+/** Reads and parses a file. An error names the file, and usually ends with "Put a readable `wanted`". */
 function read<T>(file: string | undefined, wanted: string, parse: (bytes: Buffer) => T): T | undefined {
   try {
     return file === undefined ? undefined : parse(readFileSync(file));
   } catch (error) {
     const { reason, message } = error as Error & { readonly reason?: string };
-    throw new Error(`${file} cannot be used (${reason ?? message}). Put a readable ${wanted}.`, { cause: error });
+    const advice = /key too small|md too weak/u.test(reason ?? message) ? weakAdvice : `Put a readable ${wanted}.`;
+    throw new Error(`${file} cannot be used (${reason ?? message}). ${advice}`, { cause: error });
   }
 }
 
