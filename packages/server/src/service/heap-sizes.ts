@@ -38,11 +38,12 @@ export function heapSizes(sources: HeapSources, memoryBytes: number): HeapSizes 
   const oldMib = Math.floor((flag('max-old-space-size-percentage') * memoryBytes) / 100 / mib) || flag('max-old-space-size');
   if (fits(oldMib * mib)) return withOld(oldMib * mib);
 
-  // V8 splits `--max-heap-size` as it would split the default heap, which is half of the memory.
+  // V8 splits `--max-heap-size` as it would split the default heap, which is half of the memory. Node 26 doubles that semi-space.
+  const memoryPerHeap = Number.parseInt(sources.v8Version, 10) >= 14 ? 4 : 2;
   const semiSpaceMib =
     flag('max-semi-space-size') ||
     (flag('max-heap-size') > 0
-      ? defaultSemiSpaceMib(sources.v8Version, (2 * heapSizeLimit) / mib)
+      ? defaultSemiSpaceMib(sources.v8Version, (memoryPerHeap * heapSizeLimit) / mib)
       : (worker?.maxYoungGenerationSizeMb ?? 0) / semiSpaces || defaultSemiSpaceMib(sources.v8Version, memoryBytes / mib));
   // V8 rounds a semi-space up to a power of two.
   const youngBytes = semiSpaces * mib * 2 ** Math.max(Math.ceil(Math.log2(semiSpaceMib)), 0);

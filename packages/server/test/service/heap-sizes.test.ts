@@ -21,6 +21,10 @@ it.each<[node: keyof typeof v8Of, memoryMib: number, flags: string, limitMib: nu
   [20, 16_384, '--max-semi-space-size=100', 4480, 4096, 128],
   [20, 16_384, '--max-heap-size=256', 256, 253, 1],
   [24, 16_384, '--max-heap-size=1024', 1024, 928, 32],
+  [26, 16_384, '--max-heap-size=64', 64, 58, 2],
+  [26, 16_384, '--max-heap-size=256', 256, 232, 8],
+  [26, 16_384, '--max-heap-size=257', 257, 209, 16],
+  [26, 16_384, '--max-heap-size=2048', 2048, 1952, 32],
   [24, 16_384, '--max-heap-size=512 --max-old-space-size=100', 868, 100, 256],
   // The program has removed its flag from NODE_OPTIONS, or replaced it for its children.
   [24, 16_384, '', 256, 64, 64],
