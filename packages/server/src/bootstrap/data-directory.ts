@@ -1,7 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { absolutePath, ignoreFile } from '@quorate/storage-file/internal';
-import type { MemberFlags } from '../flags/member-flags.ts';
 
 /** Returns the data directory of a member that is given none. */
 export function defaultDirectory(name: string): string {
@@ -13,23 +12,15 @@ const toolFolders = new Set(['.next', '.open-next', '.nuxt', '.output', '.svelte
 /** These are also ordinary names, such as that of a user called build, so they count only beside a `package.json`. */
 const outputFolders = new Set(['dist', 'build', 'out']);
 
-/** Returns a warning if a build is likely to delete `directory`, an absolute path. `setting` is the flag or option that names it. */
-export function buildFolderWarning(directory: string, setting: string): string | undefined {
+/** Returns why the default directory is refused if a build is likely to delete it. `setting` is its flag or option. */
+export function buildFolderRefusal(path: string, setting: string): string | undefined {
+  const directory = absolutePath(path);
   for (let folder = dirname(directory); folder !== dirname(folder); folder = dirname(folder)) {
     const name = basename(folder);
     if (toolFolders.has(name) || (outputFolders.has(name) && isPackage(dirname(folder))))
-      return `the default data directory ${directory} is inside ${folder}, which the next build or installation may delete. Stop the member, move the directory out of there, and set ${setting} to its new absolute path`;
+      return `the default data directory ${directory} is inside ${folder}, which the next build or installation may delete. Set ${setting} to an absolute path outside of it. If the directory exists already, move it to that path first, or the member starts empty.`;
   }
   return undefined;
-}
-
-/** Resolves a service's data directory, which a repair opens again, perhaps after `process.chdir`. Warns of a default in a build folder. */
-export function withAbsoluteDirectory(flags: MemberFlags, warn: (text: string) => void): MemberFlags {
-  const dataDir = absolutePath(flags.dataDir);
-  const isDefault = flags.storage === 'file' && flags.dataDir === defaultDirectory(flags.name);
-  const warning = isDefault ? buildFolderWarning(dataDir, '--data-dir') : undefined;
-  if (warning !== undefined) warn(warning);
-  return { ...flags, dataDir };
 }
 
 function isPackage(folder: string): boolean {

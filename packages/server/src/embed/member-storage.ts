@@ -1,7 +1,7 @@
 import { failure } from '@quorate/interface';
 import type { Host, Storage } from '@quorate/interface';
 import { reportIgnoredOptions } from '@quorate/member/internal';
-import { buildFolderWarning, ignoreIfCreated } from '../bootstrap/data-directory.ts';
+import { buildFolderRefusal, ignoreIfCreated } from '../bootstrap/data-directory.ts';
 import type { loadStorage } from '../bootstrap/load-parts.ts';
 import { markDirectory, markOf } from '../parts/own-parts.ts';
 import { servicePartsOf } from '../parts/service-parts.ts';
@@ -22,8 +22,8 @@ export async function storageOf(options: PartOptions, host: Host, load: typeof l
   if (durable === false && given !== 'memory') report('the storage is not durable: a crash can lose acknowledged writes');
   if (typeof given === 'object') return given;
   const isDefault = options.isDefaultDirectory && given !== 'memory';
-  const warning = isDefault ? buildFolderWarning(directory, 'the option "directory"') : undefined;
-  if (warning !== undefined) report(warning);
+  const refusal = isDefault ? buildFolderRefusal(directory, 'the option "directory"') : undefined;
+  if (refusal !== undefined) partOrThrow(failure('E_DATA_DIR', refusal, 78));
   const module = given === 'file' ? markOf(directory) : undefined;
   if (module !== undefined)
     refuse(

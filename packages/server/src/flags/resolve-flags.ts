@@ -6,7 +6,7 @@ import { checkSelf, readInitialCluster } from './initial-cluster.ts';
 import type { LogLevel } from '../observability/logger.ts';
 import type { ClusterMember, MemberFlags } from './member-flags.ts';
 import type { MemberUrl } from '@quorate/member/assembly';
-import { defaultDirectory } from '../bootstrap/data-directory.ts';
+import { buildFolderRefusal, defaultDirectory } from '../bootstrap/data-directory.ts';
 import type { GivenFlags } from '../cli/parse-flags.ts';
 import { configProblem, usageProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
@@ -91,6 +91,9 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
     extra: new Map(extra.map((flag): [string, FlagValue] => [flag.name, values.get(flag.name) ?? ''])),
   };
   checkName(name, problems);
+  const refusal =
+    get('data-dir') === '' && flags.storage === 'file' ? buildFolderRefusal(flags.dataDir, '--data-dir') : undefined;
+  if (refusal !== undefined) problems.push(configProblem('E_DATA_DIR', refusal));
   checkPreferredLeaders(flags, problems);
   checkTiming(flags, problems);
   checkLease(flags, problems);

@@ -1,12 +1,12 @@
 import { resolveOptions } from '@quorate/interface';
 import { usage as usageError } from '@quorate/member/assembly';
+import { absolutePath } from '@quorate/storage-file/internal';
 import { backupCommands } from '../backup/backup-commands.ts';
 import { flagHelp, memberNotes } from '../cli/flag-help.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import { openLog } from '../observability/log-outputs.ts';
 import { createLogger } from '../observability/logger.ts';
 import type { LoggerOptions } from '../observability/logger.ts';
-import { withAbsoluteDirectory } from '../bootstrap/data-directory.ts';
 import { resolveStart } from '../flags/resolve-start.ts';
 import { memberFlagTable } from '../flags/member-flag-table.ts';
 import { ignoredFlags } from '../flags/ignored-flags.ts';
@@ -112,7 +112,8 @@ async function run(
   for (const note of [...(given.notes ?? []), ...ignored]) log.logger.info(note);
   for (const warning of resolved.warnings) log.logger.warn(warning);
   const { dataDir } = resolved.flags;
-  const flags = withAbsoluteDirectory(resolved.flags, (text) => log.logger.warn(text));
+  // A repair opens the directory again, perhaps after `process.chdir`.
+  const flags = { ...resolved.flags, dataDir: absolutePath(dataDir) };
   try {
     return await runMember(definition, flags, { ...log, dataDir }, checkedParts(parts, flags, log.logger));
   } finally {

@@ -1,9 +1,19 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileSharedStorage, fileStorage, nodeDisk } from '@quorate/storage-file';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { buildFolderWarning } from '../../src/bootstrap/data-directory.ts';
+import { buildFolderRefusal } from '../../src/bootstrap/data-directory.ts';
 import { connect, openMember, openNode, restoreBackup } from '../../src/index.ts';
 import type { StorageContext } from '../../src/parts/parts.ts';
 import { freePorts } from '../fixtures/member.ts';
@@ -66,15 +76,17 @@ describe.each([
     expect(inProject('n1.quorate', socketDir)).toEqual(process.platform === 'win32' ? [] : ['.gitignore', 'lock']);
   });
 
-  test('only a default directory in a build folder causes a warning', async () => {
+  test('only a default directory in a build folder is refused, and the advice keeps its data', async () => {
     mkdirSync('.next');
     process.chdir('.next');
-    const warnings: string[] = [];
-    const onEvent = ({ text = '' }: { text?: string }): void => void (text.includes('next build') && warnings.push(text));
-    for (const options of [{}, { storage: 'memory' }, { directory: 'chosen' }])
-      await (await open({ ...options, onEvent })).close();
-    expect(warnings).toEqual([expect.stringContaining(`is inside ${join(project, '.next')}, which`)]);
-    expect(warnings[0]).toContain('set the option "directory"');
+    for (const options of [{ storage: 'memory' }, { directory: './n1.quorate' }]) await (await open(options)).close();
+    const identity = readFileSync('n1.quorate/identity');
+    await expect(open()).rejects.toThrow(
+      /^E_DATA_DIR: .+\.next, which .+ Set the option "directory" .+ move it to that path first/u,
+    );
+    expect(readFileSync('n1.quorate/identity')).toEqual(identity);
+    renameSync('n1.quorate', join(project, 'kept'));
+    await open({ directory: join(project, 'kept'), existing: true });
   });
 
   test('a second call in one process is told to reuse the first', async () => {
@@ -141,5 +153,5 @@ test.each([
   ['elsewhere/build/app', false],
 ])('is %s of a package a build folder? %s', (folder, expected) => {
   writeFileSync('package.json', '{}');
-  expect(buildFolderWarning(join(project, folder, 'n1.quorate'), '--data-dir') !== undefined).toBe(expected);
+  expect(buildFolderRefusal(join(project, folder, 'n1.quorate'), '--data-dir') !== undefined).toBe(expected);
 });

@@ -66,8 +66,8 @@ beforeEach(async () => {
   env = { ...env, PEER_URL, CLIENT_URL };
 });
 
-/** Starts a server of Next.js on loopback, and waits until its page appears. */
-async function serve(args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
+/** Starts a server of Next.js on loopback, and waits until its page appears, or else until it has logged `refusal`. */
+async function serve(args: readonly string[], variables: NodeJS.ProcessEnv = {}, refusal?: string) {
   const [port] = await freePorts(1);
   const own = { ...env, ...variables, HOSTNAME: '127.0.0.1', PORT: String(port) };
   const child = spawn(process.execPath, args, { cwd: project, env: own, stdio: ['ignore', 'pipe', 'pipe'] });
@@ -83,7 +83,12 @@ async function serve(args: readonly string[], variables: NodeJS.ProcessEnv = {})
     const response = await fetch(`http://127.0.0.1:${port}${path}`, { method });
     return response.ok ? response.text() : `status ${response.status}`;
   };
-  await expect.poll(() => text('/'), patient).toContain('The total is');
+  const logged = (): Promise<string> =>
+    text('/').then(
+      () => output,
+      () => output,
+    );
+  await expect.poll(refusal === undefined ? () => text('/') : logged, patient).toContain(refusal ?? 'The total is');
   return { stop, text, add: () => text('/add', 'POST'), output: () => output };
 }
 
@@ -132,7 +137,7 @@ test(
     expect(await (await serve([standaloneServer])).text('/')).toContain('The total is 3.');
 
     const [PEER_URL, CLIENT_URL] = (await freePorts(2)).map((port) => `tcp://127.0.0.1:${port}`);
-    const careless = await serve([standaloneServer], { DATA_DIR: undefined, PEER_URL, CLIENT_URL });
+    const careless = await serve([standaloneServer], { DATA_DIR: undefined, PEER_URL, CLIENT_URL }, 'E_DATA_DIR');
     expect(careless.output()).toContain(`is inside ${join(project, '.next')}, which the next build or installation may delete`);
   },
 );
