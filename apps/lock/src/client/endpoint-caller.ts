@@ -115,6 +115,7 @@ export class EndpointCaller {
     const texts = all.map(([endpoint, what]) => `${endpoint} (${typeof what === 'string' ? what : what.message})`);
     const list = withoutPasswords(texts.join(', '));
     if (all.some(([, what]) => typeof what !== 'string')) return `no member could serve the request: ${list}.`;
+    if (list.includes('ERR_ACCESS_DENIED')) return "Node's permission model denies the network. Run Node with --allow-net.";
     const hint = list.includes('no answer') ? ' A member also stays silent for some seconds if it has no quorum.' : '';
     // Browsers hide answers from a page whose origin the service does not allow.
     const { origin } = globalThis as { readonly origin?: string };
