@@ -19,17 +19,29 @@ const rules: Readonly<Record<string, readonly [accepts: (value: unknown) => bool
 };
 const warned = new Set<string>();
 
-/** Throws `E_NAME` unless a URL path can carry the name. No other type is converted, because its text may not be the lock that was meant. */
-export function checkName(call: string, name: unknown): asserts name is string {
-  if (typeof name !== 'string') {
-    const advice = Array.isArray(name) ? ' To hold several locks, give withLock a list of strings.' : '';
-    throw new LockClientError('E_NAME', `${call} got ${kindOf(name)} as a name. Pass a string.${advice}`, 'not-applied');
+/** Returns the text under which the service knows a name. Throws `E_NAME` if that may be another lock than was meant, or fits no URL path. */
+export function nameOf(call: string, given: unknown): string {
+  const name = ownTextOf(given);
+  if (name === undefined) {
+    const advice = Array.isArray(given) ? ' To hold several locks, give withLock a list of strings.' : '';
+    throw new LockClientError('E_NAME', `${call} got ${kindOf(given)} as a name. Pass a string.${advice}`, 'not-applied');
   }
   // URL parsers remove the segments "." and "..", percent-encoded or not, and half of a surrogate pair cannot be encoded as UTF-8.
   if (['', '.', '..'].includes(name) || !name.isWellFormed()) {
     const text = `the name ${JSON.stringify(name)} cannot be used in a URL path. Choose another name.`;
     throw new LockClientError('E_NAME', text, 'not-applied');
   }
+  return name;
+}
+
+/** Numbers and ids of databases have a text of their own. That of a list, a function or a plain object is an accident. */
+function ownTextOf(given: unknown): string | undefined {
+  if (typeof given === 'string') return given;
+  if (given === undefined || given === null || Number.isNaN(given) || Array.isArray(given)) return undefined;
+  if (['function', 'symbol', 'boolean'].includes(typeof given) || typeof given.toString !== 'function') return undefined;
+  // oxlint-disable-next-line typescript/no-base-to-string -- The default text is recognized below.
+  const text = String(given);
+  return /^\[object \w+\]$/u.test(text) ? undefined : text;
 }
 
 /** Throws `E_OPTIONS` for an option that the call does not know, or cannot use. */

@@ -1,6 +1,6 @@
 import { acquireLock, confirmGrant, type AcquireDependencies, type AcquireRequest } from './acquisition.ts';
 import { responseTimeoutMs, pathOf, type ResourceKind } from './api-path.ts';
-import { type Call, checkName, checkOptions } from './arguments.ts';
+import { type Call, checkOptions, nameOf } from './arguments.ts';
 import { observeLeaders, type Leader } from './election-stream.ts';
 import { EndpointCaller } from './endpoint-caller.ts';
 import type { ClientLock, HeldLock } from './held-lock.ts';
@@ -192,8 +192,8 @@ class FetchLockClient implements LockServiceClient {
     return this.checkAt('node-locks', path, token);
   }
 
-  private async checkAt(kind: ResourceKind, name: string, token: number): Promise<TokenCheck> {
-    checkName('check', name);
+  private async checkAt(kind: ResourceKind, given: string, token: number): Promise<TokenCheck> {
+    const name = nameOf('check', given);
     const untilMs = monotonicMs() + responseTimeoutMs;
     const { body } = await this.caller.call({
       method: 'GET',
@@ -231,10 +231,10 @@ class FetchLockClient implements LockServiceClient {
 
 function wishOf(
   call: Call,
-  name: unknown,
+  given: unknown,
   options: Pick<AcquireOptions, 'timeoutMs' | 'signal'>,
 ): Pick<AcquireRequest, 'name' | 'timeoutMs' | 'signal'> {
-  checkName(call, name);
+  const name = nameOf(call, given);
   checkOptions(call, options);
   return { name, timeoutMs: options.timeoutMs, signal: options.signal };
 }

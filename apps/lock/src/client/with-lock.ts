@@ -1,4 +1,4 @@
-import { checkName, checkOptions } from './arguments.ts';
+import { checkOptions, nameOf } from './arguments.ts';
 import type { HeldLock } from './held-lock.ts';
 import { LockClientError } from './lock-client-error.ts';
 import type { AcquireOptions } from './options.ts';
@@ -34,7 +34,7 @@ export async function runWithLocks<T>(
 ): Promise<T> {
   const listed: readonly unknown[] = Array.isArray(given) ? given : [given];
   // All callers take their names in one order, so none can wait for a name while it holds a later one.
-  const names = Array.from(new Set(listed), (name) => (checkName('withLock', name), name)).toSorted();
+  const names = [...new Set(Array.from(listed, (name) => nameOf('withLock', name)))].toSorted();
   if (names.length === 0) throw new LockClientError('E_NAME', 'withLock got no name. Pass at least one.', 'not-applied');
   if (typeof task !== 'function') {
     const text = 'withLock got other arguments than (name, options, task). Pass {} for no options.';

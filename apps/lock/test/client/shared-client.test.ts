@@ -121,7 +121,7 @@ test('every call refuses a name that is not one, and a wrong option, before it s
     client.observe(name, options)[Symbol.asyncIterator]().next(),
     client.withLock(['!first', name], options, () => undefined),
   ];
-  const others = [['a', 'b'], ['a'], 42, 42n, true, undefined, null, {}, { toString: () => 'id' }, Symbol('s'), pause];
+  const others = [['a', 'b'], ['a'], Number.NaN, false, undefined, null, {}, Object.create(null), Symbol('s'), pause];
   for (const name of [...others, '', '.', '..', 'a\uD800'] as never[]) {
     const calls = [...withOptions(name, {} as never), client.check(name, 1), client.checkNodeLock(name, 1)];
     expect(await Promise.all(calls.map(codeOf))).toEqual(times(7, () => 'E_NAME'));
@@ -129,6 +129,12 @@ test('every call refuses a name that is not one, and a wrong option, before it s
   for (const options of [{ lockDelay: 5 }, { timeoutMs: '5' }, { tryOnly: 'false' }, { signal: {} }, 'b', null] as never[])
     expect(await Promise.all(withOptions('/a' as never, options).map(codeOf))).toEqual(times(5, () => 'E_OPTIONS'));
   expect(world.sent).toEqual([]);
+});
+
+test.each([42, 42n, { toString: () => '42' }] as never[])('the name %o is the lock of its text', async (name) => {
+  const [one, other] = [world.client(), world.client()];
+  const attempt = () => codeOf(other.acquire('42', { tryOnly: true }));
+  expect(await one.withLock([name, '42'], {}, attempt)).toBe('E_LOCK_HELD');
 });
 
 describe('a silent member', () => {

@@ -12,9 +12,9 @@ const kinds: readonly {
   name: string;
   units: number;
   capacity: number;
-  take(client: LockClient, options: Options): Promise<Pick<HeldLock, 'token' | 'signal' | 'release'>>;
+  take(client: LockClient, options: Options, flip: boolean): Promise<Pick<HeldLock, 'token' | 'signal' | 'release'>>;
 }[] = [
-  { name: '7', units: 100, capacity: 100, take: (client, options) => client.acquire('7', options) },
+  { name: '7', units: 100, capacity: 100, take: (client, options, flip) => client.acquire((flip ? 7 : '7') as string, options) },
   { name: '7', units: 1, capacity: 100, take: (client, options) => client.acquire('7', { mode: 'shared', ...options }) },
   { name: '7', units: 1, capacity: 100, take: (client, options) => client.acquire('7', { mode: 'shared', ...options }) },
   {
@@ -150,7 +150,7 @@ test.each([
       const options =
         [{}, {}, {}, { tryOnly: true }, { timeoutMs: 1 + 200 * random() }, { signal: abort.signal }][Math.floor(random() * 6)] ??
         {};
-      const lock = await kind.take(clients[client] as LockClient, options).catch(({ code }: LockClientError) => {
+      const lock = await kind.take(clients[client] as LockClient, options, random() < 0.5).catch(({ code }: LockClientError) => {
         outcomes.add(`${Object.keys(options).join()} ${code}`);
       });
       if (lock === undefined) return;
@@ -186,7 +186,7 @@ test.each([
     expect([...new Set(model.problems)]).toEqual([]);
     expect([...outcomes].toSorted()).toEqual(['signal E_ABORTED', 'timeoutMs E_TIMEOUT', 'tryOnly E_LOCK_HELD']);
     const fresh = world.client();
-    for (const kind of kinds) expect(await (await kind.take(fresh, { timeoutMs: 5000 })).release()).toBe(true);
+    for (const kind of kinds) expect(await (await kind.take(fresh, { timeoutMs: 5000 }, false)).release()).toBe(true);
     // Each held lock and each running call keeps the process alive with an interval: the parked locks and waiters, and the leadership.
     const cleared = new Set(timers[1].mock.calls.map(([timer]) => timer));
     expect(timers[0].mock.results.filter(({ value }) => !cleared.has(value))).toHaveLength(30 + 30 + 1);
