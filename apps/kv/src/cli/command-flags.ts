@@ -9,7 +9,15 @@ const tlsHelp = ['CA certificate that verifies the server', 'client certificate 
 
 export const downloadFlags: readonly FlagDefinition[] = connectionFlags(
   { default: 'http://127.0.0.1:2379', help: 'client URLs of the members' },
-  loginFlags,
+  [
+    {
+      name: 'serializable',
+      kind: 'switch',
+      default: 'false',
+      help: "back up one member's local state without a quorum read; for use after losing the majority",
+    },
+    ...loginFlags,
+  ],
   tlsHelp,
 );
 

@@ -9,8 +9,6 @@ import { backupKinds, eventually, planned, row, small, started } from './cells.t
 /** Members withdraw alike in all services, so only these subjects pay for three processes. */
 const inClusters = /^(?:kv|an embedded member|a node)$/u;
 
-const localFlags = ({ name }) => (name === 'kv' ? [] : ['--serializable']);
-
 async function deleteDirectories(members): Promise<void> {
   for (const { plan } of members) rmSync(plan.directory, { recursive: true, maxRetries: 10 });
   // A member also logs the reason with which a peer has closed its link, so the text must be one that is about its own journal.
@@ -40,7 +38,7 @@ row('whose directories are deleted under load, returns from a local backup', bac
   const backups = [];
   for (const { url, plan } of cluster.members) {
     const file = join(cluster.directory, `${plan.name}.backup`);
-    await run('backup', file, `--endpoints=${url}`, ...localFlags(subject));
+    await run('backup', file, `--endpoints=${url}`, '--serializable');
     const { commands, revision } = JSON.parse(await run('inspect', file, '--json'));
     backups.push({ file, progress: commands ?? revision });
   }
@@ -73,7 +71,7 @@ row(
       const secret = file('secret', password);
       const asRoot =
         subject.name === 'health' ? [`--token-file=${secret}`] : [`--user=${user.user}`, `--password-file=${secret}`];
-      const words = ['backup', join(cluster.directory, 'saved'), `--endpoints=${first.url}`, ...localFlags(subject), ...asRoot];
+      const words = ['backup', join(cluster.directory, 'saved'), `--endpoints=${first.url}`, '--serializable', ...asRoot];
       return runNode(subject.launch.program, ...words).output();
     };
     await expect(backUp('the-wrong-secret-of-some-length')).rejects.toThrow(/authentication failed|E_SOURCE_DENIED/u);
