@@ -1,7 +1,7 @@
 import { writeCounter, writeMutations, writeSpaces } from './writers/embedded.mjs';
 import { writeCatalog } from './writers/health.mjs';
 import { writeHotel } from './writers/hotel.mjs';
-import { writeBackup, writeKeys } from './writers/kv.mjs';
+import { writeBackup, writeJump, writeKeys } from './writers/kv.mjs';
 import { writeIds } from './writers/ledger.mjs';
 import { writeLocks, writeProclamations, writeProclamationsBackup } from './writers/lock.mjs';
 import { writeGuess, writeMotel } from './writers/lost-fields.mjs';
@@ -19,6 +19,7 @@ import { writeExport, writeTables } from './writers/table.mjs';
 export const dataSets = {
   'kv-raft-keys': { ...service('kv', 'raft', { size: 3 }), write: writeKeys, signal: 'SIGKILL' },
   'kv-zab-backup': { ...service('kv', 'zab'), write: writeBackup, signal: 'SIGTERM' },
+  'kv-raft-jump': { ...service('kv', 'raft'), write: writeJump(service('kv', 'raft').members[0]), signal: 'SIGTERM' },
   'lock-multi-paxos-locks': { ...service('lock', 'multi-paxos', { size: 3 }), write: writeLocks, signal: 'SIGTERM' },
   'lock-raft-numbered': { ...service('lock', 'raft', { size: 3 }), write: writeProclamations, signal: 'SIGKILL' },
   'lock-zab-saved': { ...service('lock', 'zab'), write: writeProclamationsBackup, signal: 'SIGTERM' },

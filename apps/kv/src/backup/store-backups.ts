@@ -21,15 +21,17 @@ const etcdutlFlags = [
   { name: 'initial-memory-map-size', kind: 'integer', default: '0', reason: "it tunes etcd's storage engine" },
 ] as const;
 
+/** A watcher that had seen the whole backup resumes at the next revision, which must also count as compacted. */
+const minBump = 2;
+
 const restoreFlags: readonly FlagDefinition[] = [
   {
     name: 'bump-revision',
     kind: 'integer',
     default: '1000000000',
-    // At least 2: a watcher that had seen the whole backup resumes at the next revision, which must also count as compacted.
-    min: 2,
+    min: minBump,
     max: 1_000_000_000_000,
-    help: 'amount added to the revision; must exceed the writes since the backup, and be equal on all members',
+    help: 'if given, the revision rises by this much instead of jumping to the clock; must exceed all revisions issued since the backup, and be equal on all members',
   },
   ...etcdutlFlags.map(({ reason, ...flag }) => ({ ...flag, help: `accepted for etcdutl compatibility; ${reason}` })),
 ];
@@ -46,7 +48,9 @@ export const storeBackups: BackupDefinition = {
 };
 
 function restore({ state, sha256 }: LoadedBackup, flags: MemberFlags): RestorePlan {
-  const bump = Number(flags.extra.get('bump-revision'));
+  const isFixed = flags.given?.has('bump-revision') === true;
+  // A larger bump could put the revision ahead of the clock, from where two restores would continue alike.
+  const bump = isFixed ? Number(flags.extra.get('bump-revision')) : minBump;
   const content = bumpRevisions(readContent(state()[Symbol.iterator]()), bump);
   return {
     seed: {
@@ -55,14 +59,15 @@ function restore({ state, sha256 }: LoadedBackup, flags: MemberFlags): RestorePl
       state: writeContent(content, content.revision),
       ordinal: 0,
       clusterMs: 0,
-      fingerprint: `${sha256}+${bump}`,
+      fingerprint: `${sha256}+${isFixed ? bump : 'clock'}`,
+      ...(isFixed && { recovery: undefined }),
     },
     messages: (where) => [
       ...etcdutlFlags
         .filter(({ name, default: usual }) => String(flags.extra.get(name)) !== usual)
         .map(({ name, reason }) => `ignored: --${name}, because ${reason}`),
       `Restored revision ${content.revision - bump} into ${where}.`,
-      `The store continues at revision ${content.revision}. Start the members once all are restored with this cluster id.`,
+      `The store continues at ${isFixed ? `revision ${content.revision}` : 'a revision that it takes from the clock'}. Start the members once all are restored with this cluster id.`,
     ],
   };
 }

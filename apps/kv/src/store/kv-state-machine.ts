@@ -9,7 +9,7 @@ import {
   type Stamp,
   type StateMachine,
 } from '@quorate/interface';
-import type { Tenure } from '@quorate/interface';
+import type { Recovery, RecoveryCommand, Tenure } from '@quorate/interface';
 import { authorize } from './auth/authorize.ts';
 import { decodeTxn } from './encoding/decode-txn.ts';
 import { PutDecoder } from './encoding/put-decoder.ts';
@@ -20,6 +20,7 @@ import { deleteLeasedKeys, leaseToEnd } from './leases/lease-commands.ts';
 import { LeaseExpiry } from './leases/lease-expiry.ts';
 import { Method, needsVersion2 } from './method.ts';
 import { MvccStore } from './mvcc/mvcc-store.ts';
+import { decodeJump, RevisionJump } from './mvcc/revision-jump.ts';
 import { checkAlarms, takesSpace } from './operations/alarms.ts';
 import type { OpResult } from './operations/op-result.ts';
 import { encodeOutcome } from './operations/operation.ts';
@@ -35,14 +36,16 @@ import { snapshotTarget } from './snapshot/snapshot-target.ts';
 import { Status } from './status.ts';
 import { defaultStepSize, finish, type Steps, type StepSize } from './step-size.ts';
 
-const otherMethods: ReadonlySet<number> = new Set([
+/** The commands that may take a new revision. */
+const writeMethods: ReadonlySet<number> = new Set([
   Method.put,
   Method.deleteRange,
   Method.txn,
   Method.leaseRevoke,
   Method.leaseExpire,
-  Method.asUser,
 ]);
+const otherMethods: ReadonlySet<number> = new Set([...writeMethods, Method.asUser, Method.recover]);
+const recoveryVersion = 4;
 
 // The number of steps that run synchronously, which is enough for most commands and queries. Longer ones continue in later turns.
 const synchronousSteps = 4;
@@ -90,9 +93,9 @@ export class StoreMachine implements KvStateMachine {
   readonly name = 'kv';
   /**
    * Version 2 added leases, alarms and users. Version 3 added txns of more than 128 operations, and keeps the snapshot format of
-   * version 2.
+   * version 2. Version 4 added the jump of the revision after a recovery.
    */
-  readonly version = 3;
+  readonly version = 4;
   /** Listeners that are called after each write command, and when a snapshot has replaced the store. */
   readonly onChange: Set<() => void> = new Set();
   /** The current state. Installing a snapshot replaces the object. */
@@ -114,8 +117,15 @@ export class StoreMachine implements KvStateMachine {
     const { store } = this;
     if ((stamp.version ?? 1) > 1) store.version = 2;
     store.revisionTimes.advance(store.revision, stamp.clusterMs);
+    const jump =
+      bytes[0] === Method.recover && (stamp.version ?? 1) >= recoveryVersion ? decodeJump(bytes.subarray(1)) : undefined;
+    if (jump !== undefined) {
+      store.scheduledJump = jump;
+      return this.reply(out, Status.ok);
+    }
     const command = store.version === 1 && needsVersion2(bytes) ? Status.unknownMethod : authorize(store, bytes);
     if (typeof command === 'number') return this.reply(out, command);
+    if (store.scheduledJump !== RevisionJump.none) this.jumpIfDue(command, stamp);
     const status = checkAlarms(store, command);
     if (status !== Status.ok) return this.reply(out, status);
     switch (command[0]) {
@@ -194,12 +204,23 @@ export class StoreMachine implements KvStateMachine {
     });
   }
 
+  recoveryCommand({ cause }: Recovery): RecoveryCommand {
+    const jump = cause === 'restore' ? RevisionJump.atNextCommand : RevisionJump.atNextWrite;
+    return { command: Uint8Array.of(Method.recover, jump), version: recoveryVersion };
+  }
+
   stateHash(): number {
     const reader = snapshotSource(this.store);
     let hash = 0;
     for (let chunk = reader.next(65_536); chunk !== undefined; chunk = reader.next(65_536)) hash = crc32(chunk, hash);
     reader.close();
     return hash;
+  }
+
+  private jumpIfDue(command: Uint8Array, { wallMs }: Stamp): void {
+    if (this.store.scheduledJump === RevisionJump.atNextWrite && !writeMethods.has(command[0] ?? 0)) return;
+    this.store.jump(wallMs);
+    for (const listener of this.onChange) listener();
   }
 
   private put(command: Uint8Array, out: ApplySink): void {

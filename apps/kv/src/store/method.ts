@@ -51,6 +51,8 @@ export const Method = {
   roleDelete: 57,
   roleGrantPermission: 58,
   roleRevokePermission: 59,
+  /** Needs version 4. Followed by the byte of a `RevisionJump`, which it schedules. */
+  recover: 64,
   alarmsQuery: 96,
   leasesQuery: 97,
   authStatusQuery: 98,

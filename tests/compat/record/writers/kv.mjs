@@ -26,6 +26,22 @@ export async function writeKeys(url) {
   return { questions: await aroundSnapshot(write, grow) };
 }
 
+/** Writes a jump of the revision into the journal of a forced cluster, and leaves a second one scheduled. */
+export function writeJump(flags) {
+  return async (url, restart) => {
+    const { questions } = await writeKeys(url);
+    await restart([...flags, '--force-new-cluster']);
+    await must(url, ['put', 'jumped', 'once']);
+    // The flag is ignored at two starts in a row.
+    await restart(flags);
+    await restart([...flags, '--force-new-cluster']);
+    return {
+      questions: [['get', 'jumped'], ...questions.filter((question) => !JSON.stringify(question).includes('--rev'))],
+      next: [[['put', 'new', 'value'], { header: '*' }]],
+    };
+  };
+}
+
 /** Writes a backup of those keys. A restore gives the cluster another id and revision, and compacts its history. */
 export async function writeBackup(url) {
   const { questions } = await writeKeys(url);

@@ -88,6 +88,7 @@ export const nativeStoreRows: Readonly<Record<string, readonly [readonly CallerN
   memberAttributes: [nobody, 'Auth/AuthStatus', empty],
   leaseExpire: [nobody, 'Auth/AuthStatus', empty],
   leaseExtendAll: [nobody, 'Auth/AuthStatus', empty],
+  recover: [nobody, 'Auth/AuthStatus', empty],
 };
 
 /** The pages of the store's port, beside the gateway. */

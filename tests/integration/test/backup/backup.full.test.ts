@@ -27,22 +27,53 @@ function damage(path: string): void {
 describe.skipIf(lacksEtcdctl)('backups', { timeout: 180_000 }, () => {
   test("one backup restores a cluster of each protocol, which continues above the backup's revision and can grow", async () => {
     const { backup, before } = await savedMember();
+    const startedMs = Date.now();
     const restoreAs = async (protocol: string) => {
       const { flags, serve, stop, url, runEtcdctl, add, members } = await newCluster(protocol, 2);
       await Promise.all([1, 2].map((n) => kv('restore', backup, ...flags(n)).output()));
       const [first] = await Promise.all([1, 2].map((n) => serve(n, [], { members })));
       expect(await runEtcdctl('lease timetolive 7 --keys')).toMatch(/TTL\(600s\), remaining\((5\d\d|600)s\).*leased/u);
       expect(first.lastWords()).not.toContain('with different member names');
-      expect(await allKeys(url(2))).toMatchObject({ kvs: before.kvs, header: { revision: '1000000006' } });
+      const { kvs, header } = await allKeys(url(2));
+      expect(kvs).toEqual(before.kvs);
+      expect(Number(header.revision)).toBeGreaterThan(startedMs * 1000);
       expect(await control(url(1), 'watch twice --rev=7').refusal()).toContain('required revision has been compacted');
       await runEtcdctl('lease revoke 7');
       await runEtcdctl(`${add(3)} --learner`);
       await serve(3, ['--initial-cluster-state=existing']);
-      const after = { kvs: before.kvs.slice(1), header: { revision: '1000000007' } };
+      const after = { kvs: before.kvs.slice(1), header: { revision: String(Number(header.revision) + 1) } };
       await expect.poll(() => allKeys(url(3), { serializable: true }), waitOptions).toMatchObject(after);
       await Promise.all([1, 2, 3].map((n) => stop(n)));
     };
     await Promise.all(protocols.map((protocol) => restoreAs(protocol)));
+  });
+
+  test('a second restore of one file repeats no revision of the first, also if the file is from a restored cluster', async () => {
+    const { old, backup } = await savedMember();
+    const later = old.file('later');
+    let highest = 0;
+    for (const [i, file] of [backup, backup, later, later].entries()) {
+      const { flags, serve, stop, url, members } = await newCluster('raft', 1);
+      await kv('restore', file, ...flags(1)).output();
+      await serve(1, [], { members });
+      const revision = Number((await post(url(1), 'kv/put', { key: btoa('leader') })).header.revision);
+      expect(revision).toBeGreaterThan(highest);
+      highest = revision;
+      if (i === 1) await kv('backup', later, `--endpoints=${url(1)}`).output();
+      await stop(1);
+    }
+  });
+
+  test('quorate-kv backup needs a quorum, unless it gets --serializable', async () => {
+    const { serve, stop, url, members, file } = await newCluster('raft', 2);
+    await Promise.all([1, 2].map((n) => serve(n, [], { members })));
+    await post(url(1), 'kv/put', { key: btoa('a') });
+    await stop(2);
+    await expect.poll(async () => (await post(url(1), 'maintenance/status', {})).leader ?? '0', waitOptions).toBe('0');
+    const backUp = (...more: string[]) => kv('backup', file('backup'), `--endpoints=${url(1)}`, ...more);
+    expect(await backUp().refusal()).toMatch(/^74 E_SOURCE: .*add --serializable/u);
+    await backUp('--serializable').output();
+    expect(await kv('verify', file('backup')).output()).toContain('keys: 1');
   });
 
   test('a restore overwrites nothing, an unfinished one never serves, and members of different backups refuse each other', async () => {
@@ -81,7 +112,7 @@ describe.skipIf(lacksEtcdctl)('backups', { timeout: 180_000 }, () => {
     expect(await kv('verify', directory).refusal()).toMatch(/^65 E_JOURNAL_CORRUPT/u);
 
     rmSync(directory, { recursive: true });
-    await kv('restore', backup, ...old.flags(1)).output();
+    await kv('restore', backup, '--bump-revision=1000000000', ...old.flags(1)).output();
     const facts = JSON.parse(await kv('inspect', directory, '--json').output());
     expect(facts).toMatchObject({
       protocol: 'raft',

@@ -127,10 +127,11 @@ async function upgradeWithRollback(cell: Cell, program: string, { flags = [] }: 
 }
 
 async function openNewDirectory(program: string): Promise<void> {
-  const { first } = await planned({ subject: kv, protocol: 'raft' });
+  const { first, cluster } = await planned({ subject: kv, protocol: 'raft' }, { size: 2 });
   const ignoreFiles = (): string[] =>
     readdirSync(first.plan.directory, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.gitignore'));
-  await first.serve();
+  // The older member keeps the cluster from activating a version that its release cannot open.
+  await Promise.all([first.serve(), cluster.members[1].serve({ program })]);
   await kv.write(first, small('key'));
   await first.end('SIGKILL');
   expect(ignoreFiles()).toHaveLength(2);

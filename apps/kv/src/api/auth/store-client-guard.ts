@@ -39,6 +39,7 @@ const specialMethods: ReadonlyMap<number | undefined, 'wrapper' | 'members' | 'r
   [Method.leaseExpire, 'members'],
   [Method.leaseExtendAll, 'members'],
   [Method.tokenAdd, 'members'],
+  [Method.recover, 'members'],
   [Method.leaseRenew, 'renewal'],
   [Method.userAdd, 'hash'],
   [Method.userChangePassword, 'hash'],

@@ -1,12 +1,13 @@
 import type { AlarmMember } from '@quorate/codec-protobuf/etcd';
 import { invariant } from '@quorate/interface';
-import { TimeMarks } from '@quorate/replica/internal';
+import { counterAfterRecovery, TimeMarks } from '@quorate/replica/internal';
 import { AuthTable } from '../auth/auth-table.ts';
 import { LeaseTable } from '../leases/lease-table.ts';
 import { defaultStepSize, type StepSize } from '../step-size.ts';
 import { ChangeLog } from './change-log.ts';
 import { KeyHistories } from './key-histories.ts';
 import { KeyTree } from './key-tree.ts';
+import { RevisionJump } from './revision-jump.ts';
 import type { KeyId, VersionId } from './row-layout.ts';
 import { noRow } from './rows.ts';
 import type { Version } from './version.ts';
@@ -79,6 +80,7 @@ export class MvccStore {
    * version 1 compacted.
    */
   firstWatchable = 0;
+  scheduledJump: RevisionJump = RevisionJump.none;
   /** The sweep's position among the changes at the compaction revision, which stay in the log for watchers. */
   private examined = 0;
   /** The revision of the last committed write. It is 1 in an empty store. */
@@ -242,6 +244,21 @@ export class MvccStore {
     this.firstWatchable = this.version > 1 ? revision : revision + 1;
     for (const hold of this.holds) {
       if (hold.revision >= revision || this.replacedBytes - hold.replacedBytes <= hold.mostBytes) continue;
+      hold.isLost = true;
+      this.holds.delete(hold);
+    }
+  }
+
+  /**
+   * Makes the scheduled jump, and compacts the history before it. Watchers may have seen writes that are lost, so their hold is revoked,
+   * which makes them list again.
+   */
+  jump(wallMs: number): void {
+    this.scheduledJump = RevisionJump.none;
+    this.committed = counterAfterRecovery(this.committed, wallMs);
+    this.compact(this.committed);
+    for (const hold of this.holds) {
+      if (hold.mostBytes === Infinity) continue;
       hold.isLost = true;
       this.holds.delete(hold);
     }

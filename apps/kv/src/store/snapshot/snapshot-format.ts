@@ -15,6 +15,10 @@
  *     token          7, a StoredToken
  *     lease          8, a StoredLease
  *     leasedVersion  9, the high and the low 32 bits of a lease, then as a version
+ *
+ * State machine version 4 adds an item before the keys, only while a jump of the revision is scheduled.
+ *
+ *     jump  10, the byte of a RevisionJump
  */
 export const snapshotMagic: readonly number[] = [0x51, 0x4b, 0x56];
 
@@ -30,6 +34,7 @@ export const Item = {
   token: 7,
   lease: 8,
   leasedVersion: 9,
+  jump: 10,
 } as const;
 
 /** Creates the error for a truncated or corrupt snapshot. */

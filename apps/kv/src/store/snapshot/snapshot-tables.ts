@@ -1,6 +1,7 @@
 import { StoredLease, StoredRole, StoredSettings, StoredTimes, StoredToken, StoredUser } from '@quorate/codec-protobuf/etcd';
 import type { MessageType } from '@quorate/codec-protobuf/etcd';
 import type { MvccStore } from '../mvcc/mvcc-store.ts';
+import { decodeJump, RevisionJump } from '../mvcc/revision-jump.ts';
 import { decodeMember, encodeMember } from '../operations/member-attributes.ts';
 import { Item } from './snapshot-format.ts';
 
@@ -9,7 +10,7 @@ export type TableItem = readonly [kind: number, message: Uint8Array];
 
 /** Captures everything but the keys as snapshot items. The captured entries are never modified, so they can be encoded lazily. */
 export function tableItems(store: MvccStore, revisionTimes: Uint8Array | undefined): Iterator<TableItem, void> {
-  const { auth, leases, alarms, firstWatchable } = store;
+  const { auth, leases, alarms, firstWatchable, scheduledJump } = store;
   const settings = {
     authEnabled: auth.enabled,
     authRevision: auth.revision,
@@ -27,6 +28,7 @@ export function tableItems(store: MvccStore, revisionTimes: Uint8Array | undefin
     itemsOf(Item.role, [...auth.roles.values()], StoredRole),
     itemsOf(Item.token, [...auth.tokens.values()], StoredToken),
     itemsOf(Item.lease, leases.freeze(), StoredLease),
+    itemsOf(Item.jump, scheduledJump === RevisionJump.none ? [] : [scheduledJump], { encode: (jump) => Uint8Array.of(jump) }),
   ];
   return (function* () {
     for (const table of tables) yield* table;
@@ -54,6 +56,8 @@ export function restoreTableItem(store: MvccStore, [kind, message]: TableItem): 
       return take(StoredToken.decode(message), (token) => auth.tokens.set(token.hash, token));
     case Item.lease:
       return take(StoredLease.decode(message), (lease) => leases.set(lease));
+    case Item.jump:
+      return take(decodeJump(message), (jump) => (store.scheduledJump = jump));
     case Item.settings:
       return take(StoredSettings.decode(message), (settings) => {
         auth.enabled = settings.authEnabled;

@@ -69,7 +69,7 @@ class ItemParser {
       if (versions !== this.store.histories.versionCount) throw malformed('versions are missing');
       this.ended = true;
     } else {
-      if (kind > Item.leasedVersion) throw malformed('it contains an item of an unknown kind');
+      if (kind > Item.jump) throw malformed('it contains an item of an unknown kind');
       const message = reader.field();
       if (!reader.isTruncated && !restoreTableItem(this.store, [kind, message.slice()]))
         throw malformed('it contains a malformed item');

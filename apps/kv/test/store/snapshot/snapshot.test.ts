@@ -193,7 +193,7 @@ test.each([
   ['it contains a key without a version', [2, 1, 97, 0, 0]],
   ['it contains a version without a key or with an invalid revision', [3, 2, 0, 2, 1, 0, 0, 1]],
   ['versions are missing', [2, 1, 97, 3, 2, 0, 2, 1, 0, 0, 2]],
-  ['it contains an item of an unknown kind', [10, 0]],
+  ['it contains an item of an unknown kind', [11, 0]],
   ['it contains a number that is too large', [0, 255, 255, 255, 255, 255, 255, 255, 255, 1]],
   ['it is truncated', [2, 255, 255, 255, 255, 255, 1, 97]],
   ['it has bytes after its end marker', [0, 0, 0]],
