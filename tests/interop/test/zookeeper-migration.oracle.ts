@@ -167,7 +167,7 @@ async function migrateUnderWrites(plan: ClusterPlan, leader: number): Promise<vo
   const writer = await startWriter(source.ports[leader]);
   const positions = [1, 2].map((step) => (leader + step) % 3);
   const endpoints = `--endpoints=${positions.map((position) => `127.0.0.1:${source.ports[position]}`).join(',')}`;
-  const words = [join(folder, plan.protocol), endpoints, '--quiet-time=200', ...asSuperuser()];
+  const words = [join(folder, plan.protocol), endpoints, '--quiet-time=200', '--drop-ephemerals', ...asSuperuser()];
   const child = spawn(process.execPath, [program, 'migrate', ...words, '--', ...restoreFlags(plan, plan.members[0])]);
   onTestFinished(() => void child.kill('SIGKILL'));
   const ended = once(child, 'close');

@@ -24,6 +24,8 @@ interface Migration {
   readonly source: SourceOptions;
   /** How to wait for the cut-over. If undefined (`--now`), the first consistent copy is used, even if writes continue. */
   readonly cutOver: CutOver | undefined;
+  /** If false, a tree with ephemeral znodes is not copied, because their owners may still count on their locks. */
+  readonly dropsEphemerals: boolean;
   readonly timeoutMs: number;
   readonly say: (line: string) => void;
 }
@@ -95,6 +97,12 @@ async function fill(connection: SourceConnection, { scope }: SourceOptions): Pro
 async function finish(context: FollowContext): Promise<Copy> {
   const { connection, mirror, cutOver } = context;
   const zxid = await (cutOver === undefined ? findConsistentCopy(context) : followUntilQuiet(context, cutOver));
+  const held = describeEphemerals(context);
+  if (held !== undefined) {
+    const advice =
+      'Nothing was saved. Stop their owners and wait until their sessions have ended. For a rehearsal, add --drop-ephemerals.';
+    throw new CommandError('E_SOURCE_BUSY', `${held}. ${advice}`, 74);
+  }
   return {
     nodes: mirror.nodes,
     zxid,
@@ -121,17 +129,31 @@ async function findConsistentCopy({ connection, mirror, timeoutMs }: FollowConte
   throw new CommandError('E_SOURCE_BUSY', text, 74);
 }
 
-async function followUntilQuiet({ connection, mirror, say }: FollowContext, { isAsked, quietMs }: CutOver): Promise<number> {
+function describeEphemerals({ mirror, dropsEphemerals }: FollowContext): string | undefined {
+  if (dropsEphemerals) return undefined;
+  const paths = [];
+  for (const [path, { stat }] of mirror.nodes) if (stat.ephemeralOwner !== 0n) paths.push(path);
+  return paths.length === 0
+    ? undefined
+    : `ZooKeeper has ephemeral znodes, which may be held locks (${paths.length}, such as ${paths[0]})`;
+}
+
+async function followUntilQuiet(context: FollowContext, { isAsked, quietMs }: CutOver): Promise<number> {
+  const { connection, mirror, say } = context;
   say(`Following ZooKeeper (znodes: ${mirror.nodes.size}). To cut over, stop its clients, then press Enter.`);
   while (!isAsked()) await Promise.all([connection.sync().then(() => mirror.catchUp()), pause(pollMs)]);
   const isQuiet = async (): Promise<boolean> => {
     await connection.sync();
     return mirror.stale.size === 0;
   };
-  for (;;) {
+  for (let reported: string | undefined; ;) {
     await connection.sync();
     const zxid = await mirror.catchUp();
     await pause(quietMs);
+    const held = describeEphemerals(context);
+    if (held !== undefined && held !== reported) say(`${held}. The cut-over waits until their sessions have ended.`);
+    reported = held;
+    if (held !== undefined) continue;
     if (zxid !== undefined && (await isQuiet()) && (await mirror.confirm()) && (await isQuiet())) return zxid;
     say(`ZooKeeper has changed again, at ${mirror.lastChanged}. The cut-over waits until its clients have stopped.`);
   }

@@ -8,6 +8,12 @@ export const migrateFlags: readonly FlagDefinition[] = connectionFlags(
   },
   [
     { name: 'now', kind: 'switch', default: 'false', help: 'take a consistent copy at once, without waiting for writes to stop' },
+    {
+      name: 'drop-ephemerals',
+      kind: 'switch',
+      default: 'false',
+      help: 'finish although ephemeral znodes exist; the copy lacks them, so the locks that they hold are free in it',
+    },
     duration('quiet-time', 1000, 'milliseconds without a change that the cut-over waits for'),
     duration(
       'patience',

@@ -18,7 +18,8 @@ export async function migrate(path: string, argv: readonly string[], say: (line:
   if (cut >= 0) await readRestoreMember(lockService(), { argv: argv.slice(cut + 1), env: process.env });
   const { zxid, isFinal, hasLifetimes, counts } = await withNewFile(path, async (save) => {
     const cutOver = await listenForCutOver(flags);
-    const copy = await copySource({ source, cutOver, timeoutMs: Number(flags.get('patience')), say });
+    const dropsEphemerals = flags.get('drop-ephemerals') === true;
+    const copy = await copySource({ source, cutOver, dropsEphemerals, timeoutMs: Number(flags.get('patience')), say });
     const { state, ephemeralCount } = stateOfCopy(copy);
     await save(migrationFileChunks(state.snapshot()));
     return { ...copy, counts: `znodes: ${state.tree.size}, ephemeral znodes left out: ${ephemeralCount}` };

@@ -77,7 +77,9 @@ describe('the copy', () => {
     await create('/above/kept/owned', { data: bytes('gone'), flags: createFlags.ephemeral });
     await call({ op: 'setData', path: '/above/kept/text', data: bytes('bc') });
     const { stat, zxid } = await call({ op: 'setAcl', path: '/above/kept/text', acl: readable });
-    expect(await migrate()).toContain('ephemeral znodes left out: 1');
+    expect(await migrate()).toMatch(/^E_SOURCE_BUSY: .*such as \/above\/kept\/owned.*add --drop-ephemerals/u);
+    expect(existsSync(file('copy'))).toBe(false);
+    expect(await migrate('--drop-ephemerals')).toContain('ephemeral znodes left out: 1');
     const tree = await copied();
     const { czxid, mzxid, pzxid, ctime, mtime } = stat!;
     const fields = { czxid, mzxid, pzxid, ctime, mtime, version: 1, aversion: 1, acl: readable, data: bytes('bc') };
@@ -153,6 +155,17 @@ describe('the copy', () => {
     migration.input.write('\n');
     expect(await migration.ended).toContain('found no change');
     expect((await copied()).get('/silent')).toMatchObject({ acl: readable, aversion: 1, created: 1, childCount: 0 });
+  });
+
+  test('waits until a held lock is free', async () => {
+    const { create, link, through, file } = await subtree('/held');
+    await create('/held/lock', { flags: createFlags.ephemeral });
+    const migration = through(`127.0.0.1:${port}`, '--quiet-time=1');
+    migration.input.write('\n');
+    await migration.until(/such as \/held\/lock\)\. The cut-over waits/u);
+    expect(existsSync(file('copy'))).toBe(false);
+    await link.close();
+    expect(await migration.ended).toContain('ephemeral znodes left out: 0');
   });
 
   test('waits for the clients to stop', async () => {
