@@ -131,7 +131,8 @@ describe('from any state, the placer', () => {
         )
           continue;
         expect(meets(voters) && voters.length === replicas.length, JSON.stringify(group)).toBe(true);
-        expect(healthJudge(nodes)(group)).toEqual({ health: 'ok' });
+        const isShort = size === 1 && placement.replicas === undefined && nodes.length > 1;
+        expect(healthJudge(nodes)(group).health).toBe(isShort ? 'under-replicated' : 'ok');
         const leader = voters.find(({ id }) => id === group.leader);
         expect(leader?.region).toBe(placement.leaderRegion ?? leader?.region);
         met++;
@@ -149,7 +150,7 @@ it('places a new group beside full nodes as well as without them, or not at all'
     const { meets, canBeMet } = judge(placement, nodes, roomy);
     for (const group of settle({ nodes, groups: newGroups(1, placement) }).groups) {
       expect(canBeMet ? meets(working(group, nodes)) : group.replicas.length === 0).toBe(true);
-      expect(healthJudge(nodes)(group).reason?.includes('Full nodes')).toBe(canBeMet ? undefined : true);
+      expect(healthJudge(nodes)(group).reason?.includes('Full nodes') ?? false).toBe(!canBeMet);
     }
   });
   await fc.assert(property, { numRuns: 50 });

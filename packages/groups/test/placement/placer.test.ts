@@ -54,6 +54,17 @@ describe('a placement', () => {
   });
 });
 
+describe('a group with one voter', () => {
+  it.each<[string, PlacerNode[], Placement]>([
+    ['ok', nodesAt('eu'), {}],
+    ['under-replicated', nodesAt('eu', 'eu'), {}],
+    ['ok', nodesAt('eu', 'eu'), { replicas: 1 }],
+    ['under-replicated', three, { regions: ['eu'] }],
+  ])('is %s (case %#)', (health, nodes, placement) => {
+    expect(healthJudge(nodes)(settled(nodes, groupOn([], placement))).health).toBe(health);
+  });
+});
+
 describe('the placer', () => {
   it('restores the voters after the loss of a region, and moves back with the leader when it returns', () => {
     const group = settled(six, groupOn([], { replicas: 5, leaderRegion: 'ap' }));

@@ -10,7 +10,8 @@ import type { PlacerGroup, PlacerNode } from './view.ts';
  * - `ok`: all voters are up, and the group meets its placement.
  * - `at-risk`: all voters are up, but the group would not survive what it should, has a voter outside its regions, has a
  *   replica with a full disk or failing snapshots, or has two replicas whose nodes cannot reach each other.
- * - `under-replicated`: the group works, with fewer voters than it should have.
+ * - `under-replicated`: the group works, with fewer voters than it should have. Unless its placement sets `replicas`, that is three,
+ *   except in a cluster of one node.
  * - `no-quorum`: too few voters are up for the group to work.
  */
 export type GroupHealth = 'ok' | 'at-risk' | 'under-replicated' | 'no-quorum';
@@ -24,6 +25,7 @@ export interface HealthReport {
 /** Returns a function that judges groups on these nodes. Use one for all groups of a list, because it indexes the nodes. */
 export function healthJudge(nodes: readonly PlacerNode[], votersNeeded?: VotersNeeded): (group: PlacerGroup) => HealthReport {
   const topology = new Topology(nodes, votersNeeded);
+  const isLone = nodes.filter(({ isDraining }) => !isDraining).length <= 1;
   const judge = (group: PlacerGroup, rule: Rule, voters: readonly Voter[]): HealthReport => {
     if (voters.length === 0) {
       const problem =
@@ -38,6 +40,12 @@ export function healthJudge(nodes: readonly PlacerNode[], votersNeeded?: VotersN
       return { health: 'no-quorum', reason: `${up} of ${voters.length} voters are up, and ${needed} are needed${why}.` };
     const wanted = Math.max(topology.wantedVoters(rule, voters), voters.length);
     if (up < wanted) return { health: 'under-replicated', reason: `${up} of ${wanted} voters are up${why}.` };
+    if (up === 1 && !isLone && group.placement.replicas === undefined)
+      return {
+        health: 'under-replicated',
+        reason:
+          'the group has 1 of 3 voters, because fewer than 3 nodes can hold it. Add nodes, or ask for 1 replica in its placement.',
+      };
     const survived = topology.survived(voters);
     const level = rule.level(voters.length);
     if (survived < level)
