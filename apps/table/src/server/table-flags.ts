@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import type { FlagDefinition, MemberFlags, Problem } from '@quorate/server/service';
 import { readAccessKeys } from './access/access-keys.ts';
 
@@ -29,7 +30,7 @@ export const tableFlags: readonly FlagDefinition[] = [
     name: 'machine',
     kind: 'text',
     default: '',
-    help: 'machine of this node, the same for nodes that fail together; --name if not set',
+    help: "machine of this node, the same for nodes that fail together; the host's name if not set",
   },
   {
     name: 'partition-bytes',
@@ -73,12 +74,12 @@ interface Settings {
 }
 
 /** Returns the values of the service's own flags. */
-export function settingsOf({ name, extra, given }: MemberFlags): Settings {
+export function settingsOf({ extra, given }: MemberFlags): Settings {
   const text = (flag: string): string => String(extra.get(flag));
   const quotaBytes = Number(extra.get('quota-backend-bytes'));
   const hasQuota = given?.has('quota-backend-bytes') ?? quotaBytes !== defaultQuotaBytes;
   return {
-    place: { region: text('region') || 'default', zone: text('zone') || 'default', machine: text('machine') || name },
+    place: { region: text('region') || 'default', zone: text('zone') || 'default', machine: text('machine') || hostname() },
     sizes: { partitionBytes: Number(extra.get('partition-bytes')), ...(hasQuota && { quotaBytes }) },
     isOnRocksdb: extra.get('engine') === 'rocksdb',
     keysFile: text(keysFlag),
