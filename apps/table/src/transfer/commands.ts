@@ -31,7 +31,7 @@ export const exportFlags: readonly FlagDefinition[] = [
     name: 'serializable',
     kind: 'switch',
     default: 'false',
-    help: 'read replicas that may be stale, and save no definition; for use after losing the majority',
+    help: 'scan replicas that may be stale, without a snapshot, and save no definition; for use after losing the majority',
   },
   ...clientFlags,
 ];
@@ -49,7 +49,7 @@ export const transferCommands: Readonly<Record<string, OfflineCommand>> = {
     argument: 'TABLE',
     description: "saves a table of a running cluster as DynamoDB's JSON lines",
     flags: exportFlags,
-    notes: ['The items are a snapshot of one moment. If the nodes cannot provide one, the export goes on and says so.'],
+    notes: ['The items are a snapshot of one moment. If the nodes cannot provide one, the export fails.'],
     load: async () => (await import('./export-table.ts')).exportTable,
   },
   import: {

@@ -3,10 +3,9 @@ import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { deferSignals } from '@quorate/server/internal';
 import { CommandError, readCommandFlags, withNewFile } from '@quorate/server/service';
-import type { Item } from '../values/value.ts';
 import { exportFlags } from './commands.ts';
+import { withMarks } from './export-marks.ts';
 import { fetchDefinition } from './saved-definition.ts';
-import type { SavedDefinition } from './saved-definition.ts';
 import { openClient, openProgress, pathsOf } from './settings.ts';
 import { BrokenSnapshot, deletedTable, snapshotLines } from './snapshot-lines.ts';
 import type { Lines } from './snapshot-lines.ts';
@@ -16,9 +15,7 @@ type Chunks = AsyncIterable<Uint8Array>;
 
 const maxSnapshots = 5;
 const staleNote =
-  'The items come from replicas that may be stale, so recent writes may be missing. No definition is saved: create the table before you import them.';
-const scanNote =
-  'Each item is as it was at some moment of the export, and one that existed throughout appears exactly once. It is no snapshot across items';
+  'The items come from replicas that may be stale, so recent writes, or half of a transaction, may be missing. No definition is saved: create the table before you import them.';
 
 export async function exportTable(table: string, argv: readonly string[], print: (line: string) => void): Promise<void> {
   const flags = readCommandFlags(exportFlags, argv);
@@ -37,15 +34,14 @@ export async function exportTable(table: string, argv: readonly string[], print:
   if (isConsistent && saved === undefined)
     throw new CommandError('E_TABLE', `there is no table ${table}. Check its name and --endpoints.`, 74);
   const progress = openProgress();
-  const outcome = { count: 0, note: staleNote };
+  let total = 0;
 
-  async function* lines(mayStartOver: boolean): Chunks {
-    outcome.count = 0;
-    const pages = saved === undefined ? scan(client, table, false) : currentItems(client, saved, mayStartOver, outcome);
-    for await (const { text, count } of pages) {
-      outcome.count += count;
-      progress.update(() => `Exported so far: ${outcome.count}`);
-      yield text;
+  async function* pages(): AsyncIterable<Lines> {
+    total = 0;
+    for await (const page of isConsistent ? await snapshotLines(client, table) : scan(client, table)) {
+      total += page.count;
+      progress.update(() => `Exported so far: ${total}`);
+      yield page;
     }
     if (saved !== undefined && (await fetchDefinition(client, table))?.Table.TableId !== saved.Table.TableId)
       throw deletedTable(table);
@@ -56,54 +52,26 @@ export async function exportTable(table: string, argv: readonly string[], print:
   try {
     await writeOutput(
       file,
-      (mayStartOver) => (isCompressed ? gzipped(lines(mayStartOver)) : lines(mayStartOver)),
+      () => (isCompressed ? gzipped(withMarks(pages())) : withMarks(pages())),
       definitionFile,
-      saved,
+      saved && { ...saved, ExportHasMarks: true },
     );
   } finally {
     progress.clear();
   }
   const say = file === undefined ? (line: string): void => progress.note(line) : print;
   say(
-    `Exported ${table} to ${file ?? 'stdout'} (items: ${outcome.count})${definitionFile === undefined ? '' : `, and its definition to ${definitionFile}`}.`,
+    `Exported ${table} to ${file ?? 'stdout'} (items: ${total})${definitionFile === undefined ? '' : `, and its definition to ${definitionFile}`}.`,
   );
-  say(outcome.note);
-}
-
-/** Reads a snapshot. If there is none, or it breaks off, a scan goes on from there, and the note says so. */
-async function* currentItems(
-  client: TableClient,
-  { Table }: SavedDefinition,
-  mayStartOver: boolean,
-  outcome: { note: string },
-): AsyncIterable<Lines> {
-  const { TableName = '', KeySchema = [] } = Table;
-  const snapshot = await snapshotLines(client, TableName);
-  let last: Buffer | undefined;
-  outcome.note =
-    snapshot === undefined ? `${scanNote}, because a node runs an older release.` : 'The items are a snapshot of one moment.';
-  try {
-    for await (const lines of snapshot ?? []) {
-      last = lines.text;
-      yield lines;
-    }
-    if (snapshot !== undefined) return;
-  } catch (error) {
-    if (!(error instanceof BrokenSnapshot) || mayStartOver) throw error;
-    outcome.note = `${scanNote}, because the snapshot broke off (${error.message}).`;
-  }
-  const item = last && (JSON.parse(last.toString('utf8', last.lastIndexOf('\n', -2) + 1)) as { Item: Item }).Item;
-  const key = item && Object.fromEntries(KeySchema.map(({ AttributeName }) => [AttributeName, item[AttributeName]]));
-  yield* scan(client, TableName, true, key);
+  say(isConsistent ? 'The items are a snapshot of one moment.' : staleNote);
 }
 
 /** A page begins after the last key of the one before, whatever node serves it and however the table has split meanwhile. */
-async function* scan(client: TableClient, TableName: string, ConsistentRead: boolean, after?: object): AsyncIterable<Lines> {
-  let ExclusiveStartKey = after;
+async function* scan(client: TableClient, TableName: string): AsyncIterable<Lines> {
+  let ExclusiveStartKey: object | undefined;
   do {
     const page = await client.call<{ Items: object[]; LastEvaluatedKey?: object }>('Scan', {
       TableName,
-      ConsistentRead,
       ExclusiveStartKey,
     });
     yield { text: Buffer.from(page.Items.map((Item) => `${JSON.stringify({ Item })}\n`).join('')), count: page.Items.length };
@@ -119,16 +87,16 @@ async function* gzipped(chunks: Chunks): Chunks {
 /** Writes the items to stdout or to a file. That file and the definition's appear together, and only when both are complete. */
 async function writeOutput(
   file: string | undefined,
-  open: (mayStartOver: boolean) => Chunks,
+  open: () => Chunks,
   definitionFile: string | undefined,
   definition: object | undefined,
 ): Promise<void> {
   let release: (() => unknown) | undefined;
   const writeItems = (): Promise<void> =>
     file === undefined
-      ? pipeline(open(false), process.stdout, { end: false })
+      ? pipeline(open(), process.stdout, { end: false })
       : withNewFile(file, async (save) => {
-          await saveWhole((mayStartOver) => save(open(mayStartOver)));
+          await saveWhole(() => save(open()));
           release = deferSignals('the export');
         });
   try {
@@ -143,11 +111,11 @@ async function writeOutput(
 }
 
 /** A snapshot ends with any node that holds a part of it, so a file starts over with another. */
-async function saveWhole(save: (mayStartOver: boolean) => Promise<void>): Promise<void> {
+async function saveWhole(save: () => Promise<void>): Promise<void> {
   for (let attempt = 1; ; attempt++)
     try {
-      return await save(attempt < maxSnapshots);
+      return await save();
     } catch (error) {
-      if (!(error instanceof BrokenSnapshot)) throw error;
+      if (!(error instanceof BrokenSnapshot) || attempt === maxSnapshots) throw error;
     }
 }

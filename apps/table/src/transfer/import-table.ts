@@ -11,6 +11,7 @@ import type { Item } from '../values/value.ts';
 import { BatchWriter } from './batch-writer.ts';
 import type { Write } from './batch-writer.ts';
 import { importFlags } from './commands.ts';
+import { MarkCheck } from './export-marks.ts';
 import { badLine, readJsonLines } from './read-lines.ts';
 import { createRequestOf, createTable, expiryAttributeOf, fetchDefinition, readDefinition } from './saved-definition.ts';
 import type { SavedDefinition } from './saved-definition.ts';
@@ -28,7 +29,11 @@ export async function importTable(table: string, argv: readonly string[], print:
   const client = await openClient(flags);
   const sources = await sourcesOf(file);
   const hasDefinition = definition !== undefined && (flags.get('definition') !== '' || existsSync(definition));
-  const target = await prepareTable(client, table, hasDefinition ? readDefinition(definition) : undefined, print);
+  const saved = hasDefinition ? readDefinition(definition) : undefined;
+  // Earlier releases export an empty table as an empty file, and only their definition tells that from a failed export.
+  const mayBeEmpty = saved !== undefined && saved.ExportHasMarks !== true;
+  for (const source of sources) await checkComplete(source, mayBeEmpty);
+  const target = await prepareTable(client, table, saved, print);
   // The checks of keys read only the schema.
   const schema = schemaOf(createRequestOf(target, table)) as TableDefinition;
   const writer = new BatchWriter(client, table, Number(flags.get('concurrency')));
@@ -37,7 +42,7 @@ export async function importTable(table: string, argv: readonly string[], print:
   try {
     try {
       for (const source of sources)
-        for await (const write of writesOf(source, schema)) {
+        for await (const write of writesOf(source, schema, mayBeEmpty)) {
           await writer.add(write);
           progress.update(() => `Imported so far: ${writer.done.count}`);
         }
@@ -54,6 +59,17 @@ export async function importTable(table: string, argv: readonly string[], print:
     progress.clear();
   }
   print(`Imported ${file ?? 'stdin'} into ${table} (items: ${writer.done.count}).`);
+}
+
+/** Refuses an incomplete export before anything is written. A pipe can be checked only at its end. */
+async function checkComplete({ name, preview }: Source, mayBeEmpty: boolean): Promise<void> {
+  if (preview === undefined) return;
+  const marks = new MarkCheck();
+  for await (const { json } of readJsonLines(name, preview())) {
+    marks.take(json);
+    if (!marks.hasMarks) return;
+  }
+  marks.finish(name, mayBeEmpty);
 }
 
 function importedSoFar({ done: { count, place } }: BatchWriter, isUncertain: boolean): string {
@@ -93,9 +109,11 @@ async function prepareTable(
   return existing;
 }
 
-async function* writesOf({ name, open, itemCount }: Source, schema: TableDefinition): AsyncIterable<Write> {
+async function* writesOf({ name, open, itemCount }: Source, schema: TableDefinition, mayBeEmpty: boolean): AsyncIterable<Write> {
+  const marks = new MarkCheck();
   let count = 0;
   for await (const { json, line, bytes } of readJsonLines(name, open())) {
+    if (!marks.take(json)) continue;
     try {
       yield { ...writeOf(json, schema), bytes, place: `${name}, line ${line}` };
     } catch (error) {
@@ -104,6 +122,7 @@ async function* writesOf({ name, open, itemCount }: Source, schema: TableDefinit
     }
     count++;
   }
+  marks.finish(name, mayBeEmpty || itemCount !== undefined);
   if (itemCount !== undefined && count !== itemCount)
     throw damaged(`${name} has ${count} items, but the manifest gives ${itemCount}`);
 }

@@ -17,6 +17,8 @@ export interface SavedDefinition {
   readonly Table: Description;
   readonly TimeToLiveDescription?: { readonly TimeToLiveStatus?: string; readonly AttributeName?: string };
   readonly Tags?: unknown;
+  /** True if the export's lines have marks, so that even an empty table has a line. */
+  readonly ExportHasMarks?: boolean;
 }
 
 /** Resolves with undefined if the table does not exist. */

@@ -10,19 +10,26 @@ export interface Lines {
 }
 
 /** The download of a snapshot has broken off. Another cannot continue it. */
-export class BrokenSnapshot extends Error {}
+export class BrokenSnapshot extends CommandError {
+  constructor(cause: string) {
+    const advice = 'Export again when all nodes are up. Use --file, because a snapshot ends if nothing reads it for a minute.';
+    super('E_TABLE', `the snapshot broke off (${cause}), so the export is incomplete. ${advice}`, 74);
+  }
+}
 
 const ofOlderNodes = ['E_ROUTE', 'E_VERSION'];
+const olderNodeText =
+  'a node runs a release without snapshots. Upgrade all nodes, or add --serializable for an export that is no snapshot.';
 
-/** Resolves with the items of a table at one moment, or with undefined if a node runs an older release. */
-export async function snapshotLines(client: TableClient, table: string): Promise<AsyncIterable<Lines> | undefined> {
+/** Resolves with the items of a table at one moment. */
+export async function snapshotLines(client: TableClient, table: string): Promise<AsyncIterable<Lines>> {
   const request = { method: 'GET', path: `/v1/export?table=${encodeURIComponent(table)}`, timeoutMs: 60_000 };
   for (const backOff = client.backoff(); ;)
     try {
       return linesOf((await callAnyNode(client, request, ['E_NO_SPACE', 'E_PERMISSION', ...ofOlderNodes])).response);
     } catch (error) {
       if (!(error instanceof RouteFailure)) throw error;
-      if (ofOlderNodes.includes(error.code)) return undefined;
+      if (ofOlderNodes.includes(error.code)) throw new CommandError('E_TABLE', olderNodeText, 74);
       if (error.code === 'E_PERMISSION') throw new CommandError('E_TABLE_DENIED', error.message, 78);
       if (error.code === 'E_NO_SPACE') throw deletedTable(table);
       if (await backOff()) continue;

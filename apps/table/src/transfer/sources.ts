@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, existsSync, statSync } from 'node:fs';
+import { createReadStream, existsSync, fstatSync, read, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { promisify } from 'node:util';
 import { CommandError, readJsonFile } from '@quorate/server/service';
 import { badLine, readJsonLines } from './read-lines.ts';
 
@@ -8,6 +9,8 @@ import { badLine, readJsonLines } from './read-lines.ts';
 export interface Source {
   readonly name: string;
   readonly open: () => AsyncIterable<Buffer>;
+  /** Reads the input without using it up. Absent for a pipe, and where a checksum has shown that it is complete. */
+  readonly preview?: (() => AsyncIterable<Buffer>) | undefined;
   /** The number of items that a manifest promises. */
   readonly itemCount?: number;
 }
@@ -21,10 +24,22 @@ export async function sourcesOf(path: string | undefined): Promise<readonly Sour
   if (path === undefined) {
     if (process.stdin.isTTY)
       throw new CommandError('E_FLAG_MISSING', '--file is missing. Give it, or send the items to stdin.', 64);
-    return [{ name: 'stdin', open: () => process.stdin }];
+    return [{ name: 'stdin', open: () => process.stdin, preview: fstatSync(0).isFile() ? previewStdin : undefined }];
   }
   if (statSync(path).isDirectory()) return sourcesOfExport(path);
-  return /^manifest-(?:summary|files)\.json$/u.test(basename(path)) ? sourcesOfExport(dirname(path)) : [fileSource(path)];
+  if (/^manifest-(?:summary|files)\.json$/u.test(basename(path))) return sourcesOfExport(dirname(path));
+  const source = fileSource(path);
+  return [{ ...source, preview: statSync(path).isFile() ? source.open : undefined }];
+}
+
+/** Reads at explicit positions, which leaves that of stdin unchanged. A stream would close stdin if its reader stopped early. */
+async function* previewStdin(): AsyncIterable<Buffer> {
+  for (let position = 0; ;) {
+    const { buffer, bytesRead } = await promisify(read)(0, { buffer: Buffer.alloc(65_536), position });
+    if (bytesRead === 0) return;
+    position += bytesRead;
+    yield buffer.subarray(0, bytesRead);
+  }
 }
 
 function fileSource(path: string): Source {

@@ -26,7 +26,7 @@ export const byId = (items) => items.toSorted((a, b) => Number(a.id.N) - Number(
 /**
  * Serves a node in virtual time over HTTP, with the table `things`, and runs subcommands against it in this process. A test may replace
  * `faults.answer`, which gets each call and the function that executes one. If it resolves with undefined, the connection is cut.
- * `faults.snapshot` answers the request for a snapshot, by default as an older release does.
+ * `faults.snapshot` answers the request for a snapshot.
  */
 export async function startTransfers() {
   const tables = await startTables({ nodes: { n1: {} } });
@@ -37,11 +37,15 @@ export async function startTransfers() {
     last = Promise.allSettled([result]);
     return result;
   };
-  const snapshot = (response: ServerResponse): unknown =>
-    response.writeHead(404).end('{"code":"E_ROUTE","message":"E_ROUTE: no route."}');
+  const snapshot = async (response: ServerResponse): Promise<unknown> => {
+    const TableName = new URL(response.req.url, 'http://node').searchParams.get('table');
+    const { Items, Count } = await call('Scan', { TableName, ConsistentRead: true });
+    return response.end(linesOf(Items) + JSON.stringify({ Count }));
+  };
   const faults = { answer: call, snapshot };
   const server = createServer((request, response) => {
-    if (request.method === 'GET') return void faults.snapshot(response);
+    if (request.url.startsWith('/v1/export')) return void faults.snapshot(response);
+    if (request.method === 'GET') return void response.writeHead(404).end();
     return void json(request)
       .then((body) => faults.answer(String(request.headers['x-amz-target']).split('.')[1], body))
       .then(

@@ -49,7 +49,7 @@ test.each([
 
   expect(await run('export', 'first', '--file', file)).toEqual({
     code: 0,
-    output: expect.stringMatching(/items: 15\)[^]*no snapshot.*older release/),
+    output: expect.stringMatching(/items: 15\)[^]*a snapshot of one moment/),
   });
   expect(await run('import', 'second', '--file', file)).toEqual({
     code: 0,
@@ -66,40 +66,61 @@ test.each([
     return JSON.stringify([{ ...Table, TableId: 0, CreationDateTime: 0 }, others]).replaceAll(TableName, '');
   };
   expect(await definitionOf('second')).toBe(await definitionOf('first'));
-  expect(gunzipSync(readFileSync(file)).toString()).toMatch(/^(?:\{"Item":\{[^\n]*\}\}\n){15}$/);
+  expect(gunzipSync(readFileSync(file)).toString()).toMatch(/^(?:\{"Item":\{[^\n]*\}\n){15}$/);
 });
 
-test('an export goes on after lost answers and errors of the service, and writes each item once', async () => {
+test('a scan goes on after lost answers and errors of the service, and writes each item once', async () => {
   const { call, run, save, faults, directory } = await startTransfers();
   const all = Array.from({ length: 5 }, (_, id) => itemOf(id));
   await run('import', 'things', '--file', save('in', linesOf(all)));
   let scans = 0;
   faults.answer = async (operation, request) => {
     if (operation !== 'Scan') return call(operation, request);
-    expect(request.ConsistentRead).toBe(true);
     if (++scans === 2) throw new ApiError('ServiceUnavailable', 'no quorum');
     return scans === 4 ? undefined : call(operation, { ...request, Limit: 2 });
   };
-  expect((await run('export', 'things', '--file', join(directory, 'out'))).code).toBe(0);
+  expect((await run('export', 'things', '--file', join(directory, 'out'), '--serializable')).code).toBe(0);
   const lines = readFileSync(join(directory, 'out'), 'utf8').trim().split('\n');
   expect(byId(lines.map((line) => JSON.parse(line).Item))).toEqual(all);
 });
 
-test.each([
-  [1, 'a snapshot of one moment'],
-  [Number.POSITIVE_INFINITY, 'no snapshot across items, because the snapshot broke off'],
-])('after %d snapshots that break off, an export has each item once, and says that it is %s', async (breaks, note) => {
-  const { call, run, save, faults, directory } = await startTransfers();
-  await run('import', 'things', '--file', save('in', linesOf([0, 1, 2, 3].map((id) => itemOf(id)))));
-  const { Items } = await call('Scan', { TableName: 'things' });
+test('an export to a file starts over if its snapshot breaks off', async () => {
+  const { run, faults, directory } = await startTransfers();
+  const all = [0, 1, 2, 3].map((id) => itemOf(id));
   let requests = 0;
-  faults.snapshot = (response) =>
-    response.end(++requests > breaks ? `${linesOf(Items)}{"Count":4}` : linesOf(Items.slice(0, 3)).slice(0, -5));
-  expect(await run('export', 'things', '--file', join(directory, 'out'))).toEqual({
-    code: 0,
-    output: expect.stringMatching(new RegExp(`items: 4\\)[^]*${note}`)),
-  });
-  expect(readFileSync(join(directory, 'out'), 'utf8')).toBe(linesOf(Items));
+  faults.snapshot = (response) => response.end(++requests > 1 ? `${linesOf(all)}{"Count":4}` : linesOf(all).slice(0, -5));
+  expect((await run('export', 'things', '--file', join(directory, 'out'))).output).toMatch(
+    /items: 4\)[^]*a snapshot of one moment/u,
+  );
+  const lines = readFileSync(join(directory, 'out'), 'utf8').trim().split('\n');
+  expect(lines.map((line) => JSON.parse(line).Item)).toEqual(all);
+});
+
+test('an export that lacks anything is refused before a table is created', async () => {
+  const { call, run, save, items, directory } = await startTransfers();
+  const all = [0, 1, 2].map((id) => itemOf(id));
+  await run('import', 'things', '--file', save('in', linesOf(all)));
+  await run('export', 'things', '--file', join(directory, 'out'));
+  const whole = readFileSync(join(directory, 'out'), 'utf8');
+  const [first, second, last] = whole.split(/(?<=\n)/u);
+  const importOf = (text: string) => run('import', 'copy', '--file', save('out', text));
+  for (const part of ['', first.slice(0, 9), first, first + second, whole.slice(0, -3), first + last, last, first + whole])
+    expect(await importOf(part), part).toMatchObject({ code: 65 });
+  expect((await call('ListTables', {})).TableNames).toEqual(['things']);
+
+  // As the advice for a part says.
+  expect((await importOf(linesOf([JSON.parse(first).Item]))).code).toBe(0);
+  for (const text of [whole + whole, `\uFEFF${whole.replaceAll('\n', '\r\n')}`]) expect((await importOf(text)).code).toBe(0);
+  expect(await items('copy')).toEqual(all);
+});
+
+test('the export of an empty table imports, also the empty file of an earlier release', async () => {
+  const { call, run, save, directory } = await startTransfers();
+  const imported = { code: 0, output: expect.stringContaining('items: 0') };
+  await run('export', 'things', '--file', join(directory, 'out'));
+  expect(await run('import', 'copy', '--file', join(directory, 'out'))).toEqual(imported);
+  save('old.table.json', JSON.stringify(await call('DescribeTable', { TableName: 'things' })));
+  expect(await run('import', 'copy', '--file', save('old', ''))).toEqual(imported);
 });
 
 test('an export that fails leaves no file, and overwrites none', async () => {
@@ -112,17 +133,29 @@ test('an export that fails leaves no file, and overwrites none', async () => {
   });
 
   faults.answer = async (operation, request) => (operation === 'Scan' ? undefined : call(operation, request));
-  expect(await run('export', 'things', '--file', file, '--patience', '1')).toEqual({
+  expect(await run('export', 'things', '--file', file, '--patience', '1', '--serializable')).toEqual({
     code: 74,
     output: expect.stringContaining('no node could answer Scan'),
   });
 
-  faults.answer = async (operation, request) => {
-    if (operation === 'Scan') {
-      await call('DeleteTable', { TableName: 'things' });
-      await call('CreateTable', { TableName: 'things', ...plainTable });
-    }
-    return call(operation, request);
+  faults.snapshot = (response) => response.writeHead(404).end('{"code":"E_ROUTE","message":"E_ROUTE: no route."}');
+  expect(await run('export', 'things', '--file', file)).toEqual({
+    code: 74,
+    output: expect.stringContaining('add --serializable'),
+  });
+
+  let snapshots = 0;
+  faults.snapshot = (response) => response.end(linesOf([itemOf(++snapshots)]));
+  expect(await run('export', 'things', '--file', file)).toEqual({
+    code: 74,
+    output: expect.stringContaining('snapshot broke off'),
+  });
+  expect(snapshots).toBe(5);
+
+  faults.snapshot = async (response) => {
+    await call('DeleteTable', { TableName: 'things' });
+    await call('CreateTable', { TableName: 'things', ...plainTable });
+    response.end('{"Count":0}');
   };
   expect(await run('export', 'things', '--file', file)).toEqual({
     code: 74,
@@ -138,7 +171,11 @@ test('--serializable makes no call that needs a quorum', async () => {
     operation === 'Scan' && !request.ConsistentRead ? call(operation, request) : undefined;
   const result = await run('export', 'things', '--file', join(directory, 'out'), '--serializable');
   expect(result).toEqual({ code: 0, output: expect.stringContaining('may be stale') });
-  expect(readFileSync(join(directory, 'out'), 'utf8')).toBe(linesOf([itemOf(1)]));
+  expect(JSON.parse(readFileSync(join(directory, 'out'), 'utf8'))).toEqual({
+    Item: itemOf(1),
+    ExportStart: true,
+    ExportCount: 1,
+  });
 });
 
 test('wrong endpoints fail at once, and a password in one is not repeated', async () => {

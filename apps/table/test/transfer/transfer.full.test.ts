@@ -62,10 +62,16 @@ test('a table is exported while it is written, splits and loses a node, and impo
   const output = text(exporter.child.stdout);
   while (exporter.child.exitCode === null) await expect.poll(() => write().then(() => true), polling).toBe(true);
   // The whole snapshot may have fitted into the connection's buffers before the node was killed.
-  const note = /a snapshot of one moment|no snapshot across items, because the snapshot broke off/u;
-  expect(await exporter.ended).toEqual({ code: 0, stderr: expect.stringMatching(note) });
+  const first = await exporter.ended;
+  const whole = { code: 0, stderr: expect.stringContaining('a snapshot of one moment') };
+  expect([whole, { code: 74, stderr: expect.stringContaining('the snapshot broke off') }]).toContainEqual(first);
+  const env = { AWS_ACCESS_KEY_ID: key.accessKeyId, AWS_SECRET_ACCESS_KEY: key.secretAccessKey };
+  const second = start(['export', 'notes', '--definition', `${definition}2`, endpoints, access]);
+  const complete = await text(second.child.stdout);
+  expect(await second.ended).toEqual(whole);
+  expect((await output).includes('"ExportCount"')).toBe(first.code === 0);
 
-  const lines = (await output).trim().split('\n');
+  const lines = complete.trim().split('\n');
   const exported = lines.map((line) => JSON.parse(line).Item).toSorted(byId);
   const ids = exported.map(({ id }) => id.S);
   expect(ids).toEqual([...new Set(ids)]);
@@ -73,9 +79,13 @@ test('a table is exported while it is written, splits and loses a node, and impo
   expect(exported.filter(({ id }) => id.S.startsWith('old-'))).toEqual(untouched.toSorted(byId));
   expect(written).toEqual(expect.arrayContaining(exported.filter(({ id }) => !id.S.startsWith('old-'))));
 
-  const env = { AWS_ACCESS_KEY_ID: key.accessKeyId, AWS_SECRET_ACCESS_KEY: key.secretAccessKey };
-  const importer = start(['import', 'copy', '--definition', definition, '--endpoints', target.url], env);
-  importer.child.stdin.end(gzipSync(await output));
+  const startImport = (input: string) => {
+    const importer = start(['import', 'copy', '--definition', `${definition}2`, '--endpoints', target.url], env);
+    importer.child.stdin.end(gzipSync(input));
+    return importer;
+  };
+  expect(await startImport(lines[0]).ended).toEqual({ code: 65, stderr: expect.stringContaining('incomplete export') });
+  const importer = startImport(complete);
   expect(await importer.ended).toEqual({ code: 0, stderr: '' });
   const copied = [];
   let page;
