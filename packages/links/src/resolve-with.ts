@@ -12,21 +12,19 @@ export type Lookup = (
   ) => void,
 ) => void;
 
-/** Returns a function that finds all addresses of a host name, for listening. */
+/**
+ * Returns a function that finds all addresses of a host name, for listening. Given Node's `process`, it fails if the permission model denies
+ * the network, because `listen` would then throw in a later tick, where nobody can catch it.
+ */
 export function resolveWith(
   lookup: Lookup,
+  node?: Partial<Record<'permission' | 'allowedNodeEnvironmentFlags', { has(name: string): boolean }>>,
 ): (address: TcpAddress, done: (hosts: readonly string[] | TransportFailure) => void) => void {
   return (address, done) =>
     lookup(address.host, { all: true }, (error, found) => {
-      const problem = isNetworkDenied() ? { code: 'ERR_ACCESS_DENIED', message: '' } : error;
+      // A release of Node without this flag does not restrict the network.
+      const isDenied = node?.permission?.has('net') === false && node.allowedNodeEnvironmentFlags?.has('--allow-net') === true;
+      const problem = isDenied ? { code: 'ERR_ACCESS_DENIED', message: '' } : error;
       done(problem ? listenFailure(address, problem) : found.map((one) => one.address));
     });
-}
-
-/** Node would throw from `listen` in a later tick, where nobody can catch it. A release without `--allow-net` does not restrict the network. */
-function isNetworkDenied(): boolean {
-  const node = (
-    globalThis as { process?: Partial<Record<'permission' | 'allowedNodeEnvironmentFlags', Pick<Set<string>, 'has'>>> }
-  ).process;
-  return node?.permission?.has('net') === false && node.allowedNodeEnvironmentFlags?.has('--allow-net') === true;
 }

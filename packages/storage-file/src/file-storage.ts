@@ -1,4 +1,4 @@
-import { encodeText, invariant, isFailure, lostDataAdvice } from '@quorate/interface';
+import { encodeText, invariant, isFailure } from '@quorate/interface';
 import type {
   Config,
   Disk,
@@ -32,7 +32,7 @@ import { decodeGenesis, encodeGenesis, readMember, writeGenesis, writeMark } fro
 import { resolveFileStorageOptions } from './options.ts';
 import type { FileStorageOptions, GivenOptions } from './options.ts';
 import { makeDataDirectory } from './identity/make-directory.ts';
-import { deletion, findDeleted } from './presence/deleted-files.ts';
+import { DeletedFiles } from './presence/deleted-files.ts';
 import { guardedDisk } from './presence/guarded-disk.ts';
 import { JournalPresence } from './presence/journal-presence.ts';
 import { readRepair, writeRepair } from './repair/repair-file.ts';
@@ -42,7 +42,6 @@ import { reservedDisk } from './reserve/reserved-disk.ts';
 import { Scrub } from './scrub/scrub.ts';
 import type { ScrubTarget } from './scrub/scrub.ts';
 import { SmallFiles } from './scrub/small-files.ts';
-import { readFile } from './io/whole-file.ts';
 import type { Done } from './io/whole-file.ts';
 
 /**
@@ -64,20 +63,17 @@ export function fileStorage(options: GivenOptions): Storage {
 
 /** How often a write waits for space before it stops the member. A snapshot never waits, because it can be taken again. */
 const maxSpaceWaits = 20;
-/** A node may have thousands of snapshots, so each check of the journal looks for only so many files. */
-const filesPerCheck = 32;
 
 /** The storage of a plain member. The shared storage extends it, and replaces its journal. */
 export class FileStorage implements Storage {
   protected readonly isShared: boolean = false;
   protected readonly snapshotDisk: Disk;
   readonly #presence: JournalPresence;
+  readonly #deletedFiles: DeletedFiles;
   readonly #reserve: DiskReserve;
   readonly #options: Required<FileStorageOptions>;
   readonly #smallFiles: SmallFiles;
   #scrub: Scrub | undefined;
-  /** The files that the next checks of the journal look for. Undefined during a search. */
-  #unchecked: ScrubTarget[] | undefined = [];
   #journal: Journal | undefined;
   #snapshots: FileSnapshotStore | undefined;
   #identity: Identity | undefined;
@@ -99,6 +95,7 @@ export class FileStorage implements Storage {
     this.#reserve = new DiskReserve(options);
     this.#options = { ...options, disk: reservedDisk(options, this.#reserve, maxSpaceWaits) };
     this.snapshotDisk = reservedDisk(options, this.#reserve, 0);
+    this.#deletedFiles = new DeletedFiles(this.#options.disk, () => this.#targets());
     this.#smallFiles = new SmallFiles(this.#options);
   }
 
@@ -270,20 +267,7 @@ export class FileStorage implements Storage {
   }
 
   readLives(read: (lives: readonly IncarnationHistory[] | undefined | Failure) => void): void {
-    const { directory, disk } = this.#options;
-    const done = this.#begin(read);
-    const path = `${directory}/lives`;
-    disk.list(directory, (names) => {
-      if (isFailure(names)) done(names);
-      else if (!names.includes('lives')) done(undefined);
-      else
-        readFile(disk, path, (bytes) => {
-          if (isFailure(bytes)) return done(bytes);
-          const lives = decodeIncarnations(path, bytes, disk.crc32);
-          if (!isFailure(lives)) this.#smallFiles.remember('lives', bytes);
-          done(lives);
-        });
-    });
+    this.#smallFiles.readLives(this.#begin(read));
   }
 
   writeLives(lives: readonly IncarnationHistory[], written: Done): void {
@@ -314,27 +298,15 @@ export class FileStorage implements Storage {
     ];
   }
 
-  #rewritableFiles(): ScrubTarget[] {
-    return this.#targets().filter(({ isRewritable }) => isRewritable);
-  }
-
   watchFiles(report: (problem: Failure | undefined) => void, engineFile?: string): () => void {
     return this.#presence.begin(report, engineFile);
   }
 
   /** Has files that were deleted beside an intact journal written anew, by the scrub's repair, even if its passes are turned off. */
   #repairDeleted(): void {
-    if (this.#unchecked === undefined) return;
-    const queue = this.#unchecked.length > 0 ? this.#unchecked : this.#rewritableFiles();
-    this.#unchecked = undefined;
     const warn = (event: ScrubEvent): void => void (event.type === 'found' && this.#options.report(event.text));
-    findDeleted(this.#options.disk, queue, filesPerCheck, (deleted) => {
-      this.#unchecked = queue;
-      if (deleted.length === 0) return;
-      this.#presence.mayBeMissing((isAllGone) => {
-        if (isAllGone || this.#closing.length > 0 || !this.#locked) return;
-        for (const file of deleted) (this.#scrub ?? this.#newScrub(0, warn)).repair(file, deletion(file));
-      });
+    this.#deletedFiles.search(this.#presence, (file, damage) => {
+      if (this.#locked && this.#closing.length === 0) (this.#scrub ?? this.#newScrub(0, warn)).repair(file, damage);
     });
   }
 
@@ -362,26 +334,24 @@ export class FileStorage implements Storage {
     this.#closing.push(done);
     if (this.#closing.length > 1) return;
     this.#scrub?.stop();
-    [this.#scrub, this.#unchecked] = [undefined, []];
-    this.#presence.end((isPresent, loss) =>
-      findDeleted(this.#options.disk, isPresent ? this.#rewritableFiles() : [], Number.POSITIVE_INFINITY, (deleted) => {
-        for (const file of deleted) file.repair(deletion(file));
-        if (this.#inFlight > 0) this.#whenIdle = () => this.#close(deleted, loss);
-        else this.#close(deleted, loss);
+    this.#scrub = undefined;
+    this.#presence.end((isPresent, journalLoss) =>
+      this.#deletedFiles.end(isPresent, (fileLoss) => {
+        const close = (): void => this.#close(() => journalLoss ?? fileLoss());
+        if (this.#inFlight > 0) this.#whenIdle = close;
+        else close();
       }),
     );
   }
 
-  #close(deleted: readonly ScrubTarget[], loss: Failure | undefined): void {
+  #close(loss: () => Failure | undefined): void {
     const finish = (failed?: Failure): void => {
-      const lost = deleted.find((file) => file.isNeeded());
-      const unsaved = loss ?? (lost && deletion(lost, `and was not written anew before the end. ${lostDataAdvice}`));
       const waiting = this.#closing;
       this.#closing = [];
       // Without its directory, a storage has nothing to leave in order.
       const isMoot = this.#presence.isMissing && failed?.code === 'E_DISK_MISSING';
       this.#presence.isMissing = false;
-      for (const done of waiting) done(unsaved ?? (isMoot ? undefined : failed));
+      for (const done of waiting) done(loss() ?? (isMoot ? undefined : failed));
     };
     const release = (failed?: Failure): void => this.#unlock((unlockFailure) => finish(failed ?? unlockFailure));
     this.#snapshots?.retire();

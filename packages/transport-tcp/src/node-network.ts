@@ -28,7 +28,7 @@ export function nodeNetwork(tls?: Omit<AcceptTlsOptions, 'trouble'>, crc32: Crc3
       return wrap(socket, formatTcpUrl(address), () => handlers, tls?.certificates);
     },
     lookup,
-    resolve: resolveWith(lookup),
+    resolve: resolveWith(lookup, process),
     listen(address, accept, done, trouble) {
       const server = createServer({ noDelay: true }, (socket) => {
         wrap(socket, `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`, accept, tls?.certificates);

@@ -39,7 +39,7 @@ function bindingOf({ maxFrameBytes, connectTimeoutMs }, tls) {
   return {
     host,
     schemes: tls === undefined ? ['ws', 'wss'] : ['wss'],
-    resolve: resolveWith(lookup),
+    resolve: resolveWith(lookup, process),
     dial(address, connection) {
       const url = formatTcpUrl(address);
       // A member's URL may have a host that the URL standard rejects, for which `ws` would throw.

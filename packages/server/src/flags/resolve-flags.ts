@@ -91,9 +91,7 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
     extra: new Map(extra.map((flag): [string, FlagValue] => [flag.name, values.get(flag.name) ?? ''])),
   };
   checkName(name, problems);
-  const refusal =
-    get('data-dir') === '' && flags.storage === 'file' ? buildFolderRefusal(flags.dataDir, '--data-dir') : undefined;
-  if (refusal !== undefined) problems.push(configProblem('E_DATA_DIR', refusal));
+  if (get('data-dir') === '') checkDefaultDirectory(flags, problems);
   checkPreferredLeaders(flags, problems);
   checkTiming(flags, problems);
   checkLease(flags, problems);
@@ -103,11 +101,10 @@ export function resolveFlags(given: GivenFlags, schema: FlagSchema): ResolvedFla
   if (flags.transport === 'memory' && schema.parts?.transport === undefined) checkAlone(flags, problems, warnings);
   // A member that joins need not list all others.
   const isEven = schema.isNode === true ? initialCluster.length === 2 : initialCluster.length % 2 === 0;
-  if (isEven && flags.initialClusterState === 'new') {
+  if (isEven && flags.initialClusterState === 'new')
     warnings.push(
       `a cluster of ${initialCluster.length} members tolerates no more failures than one of ${initialCluster.length - 1}; use an odd number`,
     );
-  }
   if (flags.storage === 'memory')
     warnings.push("--storage memory loses all data, including this member's votes, when the process ends");
   return { flags: { ...flags, ...tls }, problems, warnings };
@@ -155,6 +152,11 @@ function checkAlone({ initialCluster, initialClusterState }: MemberFlags, proble
   if (initialCluster.length <= 1 && initialClusterState === 'new') warnings.push(`${why}. ${remedy}`);
   else
     problems.push(configProblem('E_TRANSPORT', `${why}. ${remedy}, or leave out --initial-cluster and --initial-cluster-state.`));
+}
+
+function checkDefaultDirectory({ storage, dataDir }: MemberFlags, problems: Problem[]): void {
+  const refusal = storage === 'file' ? buildFolderRefusal(dataDir, '--data-dir') : undefined;
+  if (refusal !== undefined) problems.push(configProblem('E_DATA_DIR', refusal));
 }
 
 function checkName(name: string, problems: Problem[]): void {

@@ -102,11 +102,13 @@ function openAll<S extends Server>(urls: readonly string[], options: ListenerPor
   const servers: S[] = [];
   let cause: Error | undefined;
   const opener: PortOpener = {
-    resolve: resolveWith((host, wanted, done) =>
-      lookup(host, wanted, (error, found) => {
-        cause = error ?? cause;
-        done(error, found);
-      }),
+    resolve: resolveWith(
+      (host, wanted, done) =>
+        lookup(host, wanted, (error, found) => {
+          cause = error ?? cause;
+          done(error, found);
+        }),
+      process,
     ),
     open(address, done) {
       const server = options.createServer();

@@ -55,11 +55,25 @@ async function node(more = {}) {
 
 const logged = (words: RegExp) => expect.poll(() => logs.join('\n')).toMatch(words);
 
-// Windows moves no folder that has open files.
-describe.skipIf(process.platform === 'win32').each([
+const kinds = [
   ['a member', member],
   ['a node', node],
-])('%s', (_, open) => {
+] as const;
+const find = (pattern: string): string[] => globSync(pattern, { cwd: at() });
+const erase = (pattern: string): void => {
+  expect(find(pattern)).not.toEqual([]);
+  for (const path of find(pattern)) rmSync(join(at(), path), { recursive: true });
+};
+const copy = (from: string, to: string): void =>
+  cpSync(from, to, { recursive: true, filter: (name) => !/lock[^/]*$/u.test(name) });
+const losses = [
+  ['**/*.snapshot', '**/*.snapshot'],
+  ['{snapshots,replicas}', '**/*.snapshot'],
+  ['identity', 'identity'],
+];
+
+// Windows moves no folder that has open files.
+describe.skipIf(process.platform === 'win32').each(kinds)('%s', (_, open) => {
   test('says why it refuses calls while its directory is moved, and has every write after its return and a restart', async () => {
     const { counter, close } = await open();
     await counter.execute('', call);
@@ -74,79 +88,6 @@ describe.skipIf(process.platform === 'win32').each([
     const again = await open();
     expect(await again.counter.execute('', call)).toBe(3);
     await again.close();
-  });
-
-  /** Opens a counter at 1 that has a snapshot, which the close before has taken. */
-  async function withSnapshot(more = {}) {
-    const first = await open();
-    await first.counter.execute('', call);
-    await first.closeInTime();
-    const second = await open(more);
-    expect(await second.counter.read(({ total }) => total, call)).toBe(1);
-    return second;
-  }
-  const find = (pattern: string): string[] => globSync(pattern, { cwd: at() });
-  const erase = (pattern: string): void => {
-    expect(find(pattern)).not.toEqual([]);
-    for (const path of find(pattern)) rmSync(join(at(), path), { recursive: true });
-  };
-  const copy = (from: string, to: string): void =>
-    cpSync(from, to, { recursive: true, filter: (name) => !/lock[^/]*$/u.test(name) });
-  const losses = [
-    ['**/*.snapshot', '**/*.snapshot'],
-    ['{snapshots,replicas}', '**/*.snapshot'],
-    ['identity', 'identity'],
-  ];
-
-  test.each(losses)('writes %s anew while it is idle, without a scrub', async (pattern, needed) => {
-    const { closeInTime } = await withSnapshot({ scrubIntervalMs: 0 });
-    const count = find(needed).length;
-    erase(pattern);
-    await logged(/was deleted, so it is written anew/u);
-    await expect.poll(() => find(needed).length).toBe(count);
-    await closeInTime();
-    const again = await open();
-    expect(await again.counter.execute('', call)).toBe(2);
-    await again.close();
-  });
-
-  test.each(losses)('writes %s anew if it closes at once', async (pattern) => {
-    const { closeInTime } = await withSnapshot();
-    erase(pattern);
-    await closeInTime();
-    const again = await open();
-    expect(await again.counter.execute('', call)).toBe(2);
-    await again.close();
-  });
-
-  test('fails its close if it cannot replace its deleted snapshot', async () => {
-    const { closeInTime } = await withSnapshot({ onFailure() {} });
-    erase('**/*.snapshot');
-    vi.spyOn(disk, 'rename').mockImplementation((_from, _to, done) => done(failure('E_DISK_IO', 'no rename', 74)));
-    await expect(closeInTime()).rejects.toThrow(/E_SNAP_MISSING: .+ was not written anew/u);
-  });
-
-  test('withdraws from a copy of its directory, also after a new segment there', async () => {
-    const { counter, close, backUp } = await open();
-    await counter.execute('', call);
-    renameSync(at(), at('moved'));
-    copy(at('moved'), at());
-    const large = () => counter.execute('x'.repeat(40_000), { timeoutMs: 500 }).catch(() => 1);
-    const acknowledged = Math.max(await large(), await large());
-    await logged(/deleted or moved.*in place of any copy/u);
-    await expect(counter.execute('', call)).rejects.toMatchObject({ outcome: 'not-applied' });
-    await backUp(at('saved'));
-    expect((await inspectBackup(at('saved'), { state })).state.total).toBeGreaterThanOrEqual(acknowledged);
-    await close();
-  });
-
-  test('fails its close just after its journal alone was removed', async () => {
-    const { counter, closeInTime } = await open({ onFailure() {} });
-    await counter.execute('', call);
-    erase('journal');
-    // On a slow machine, the member has withdrawn first.
-    const told = await closeInTime().then(() => logs.join('\n'), String);
-    expect(told).toContain('was deleted or moved');
   });
 
   test('refuses the commands of a leader task', async () => {
@@ -185,6 +126,71 @@ describe.skipIf(process.platform === 'win32').each([
     rmSync(at(), { recursive: true, maxRetries: 5 });
     await expect(close()).resolves.toBeUndefined();
     expect(existsSync(at())).toBe(false);
+  });
+});
+
+describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses files which its memory can replace', (_, open) => {
+  /** Opens a counter at 1 that has a snapshot, which the close before has taken. */
+  async function withSnapshot(more = {}) {
+    const first = await open();
+    await first.counter.execute('', call);
+    await first.closeInTime();
+    const second = await open(more);
+    expect(await second.counter.read(({ total }) => total, call)).toBe(1);
+    return second;
+  }
+
+  test.each(losses)('writes %s anew while it is idle, without a scrub', async (pattern, needed) => {
+    const { closeInTime } = await withSnapshot({ scrubIntervalMs: 0 });
+    const count = find(needed).length;
+    erase(pattern);
+    await logged(/was deleted, so it is written anew/u);
+    await expect.poll(() => find(needed).length).toBe(count);
+    await closeInTime();
+    const again = await open();
+    expect(await again.counter.execute('', call)).toBe(2);
+    await again.close();
+  });
+
+  test.each(losses)('writes %s anew if it closes at once', async (pattern) => {
+    const { closeInTime } = await withSnapshot();
+    erase(pattern);
+    await closeInTime();
+    const again = await open();
+    expect(await again.counter.execute('', call)).toBe(2);
+    await again.close();
+  });
+
+  test('fails its close if it cannot replace its deleted snapshot', async () => {
+    const { closeInTime } = await withSnapshot({ onFailure() {} });
+    erase('**/*.snapshot');
+    vi.spyOn(disk, 'rename').mockImplementation((_from, _to, done) => done(failure('E_DISK_IO', 'no rename', 74)));
+    await expect(closeInTime()).rejects.toThrow(/E_SNAP_MISSING: .+ was not written anew/u);
+  });
+});
+
+describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses its journal', (_, open) => {
+  test('withdraws from a copy of its directory, also after a new segment there', async () => {
+    const { counter, close, backUp } = await open();
+    await counter.execute('', call);
+    renameSync(at(), at('moved'));
+    copy(at('moved'), at());
+    const large = () => counter.execute('x'.repeat(40_000), { timeoutMs: 500 }).catch(() => 1);
+    const acknowledged = Math.max(await large(), await large());
+    await logged(/deleted or moved.*in place of any copy/u);
+    await expect(counter.execute('', call)).rejects.toMatchObject({ outcome: 'not-applied' });
+    await backUp(at('saved'));
+    expect((await inspectBackup(at('saved'), { state })).state.total).toBeGreaterThanOrEqual(acknowledged);
+    await close();
+  });
+
+  test('fails its close just after its journal alone was removed', async () => {
+    const { counter, closeInTime } = await open({ onFailure() {} });
+    await counter.execute('', call);
+    erase('journal');
+    // On a slow machine, the member has withdrawn first.
+    const told = await closeInTime().then(() => logs.join('\n'), String);
+    expect(told).toContain('was deleted or moved');
   });
 });
 

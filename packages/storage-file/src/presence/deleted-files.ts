@@ -1,8 +1,8 @@
-import { failure, isFailure } from '@quorate/interface';
+import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
 import type { Disk, Failure } from '@quorate/interface';
 import { loop } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
-import type { ScrubTarget } from '../scrub/scrub.ts';
+import type { Presence, ScrubTarget } from '../scrub/scrub.ts';
 import { snapshotIdOf } from '../snapshots/snapshot-file.ts';
 
 /** Passes true if a file or its folder certainly does not exist. Only the machine's own file system has other programs that delete files. */
@@ -15,23 +15,65 @@ export function checkDeleted(disk: Disk, path: string, done: (isDeleted: boolean
   listFolder(disk, path.slice(0, slash), (names) => done(!isFailure(names) && !names.some((name) => keyOf(name) === wanted)));
 }
 
-/** Takes files from `queue` until `maxPresent` of them have turned out to exist, and passes those that were deleted although they are needed. */
-export function findDeleted(disk: Disk, queue: ScrubTarget[], maxPresent: number, done: (deleted: ScrubTarget[]) => void): void {
-  const deleted: ScrubTarget[] = [];
-  let present = 0;
-  loop((again) => {
-    const target = present < maxPresent ? queue.pop() : undefined;
-    if (target === undefined) return done(deleted.filter((one) => one.isNeeded()));
-    checkDeleted(disk, target.path, (isDeleted) => {
-      if (isDeleted) deleted.push(target);
-      else present++;
-      again();
+/** A node may have thousands of snapshots, so each check of the journal looks for only so many files. */
+const filesPerCheck = 32;
+
+/** Looks for deleted files that the member's memory can replace. */
+export class DeletedFiles {
+  readonly #disk: Disk;
+  readonly #targets: () => ScrubTarget[];
+  /** The files that the next searches look for. */
+  #unchecked: ScrubTarget[] = [];
+  #isSearching = false;
+
+  constructor(disk: Disk, targets: () => ScrubTarget[]) {
+    this.#disk = disk;
+    this.#targets = () => targets().filter(({ isRewritable }) => isRewritable);
+  }
+
+  /** Looks for the next few files, and passes each deleted one to `repair`, unless the journal has vanished with it. */
+  search(presence: Presence, repair: (file: ScrubTarget, damage: Failure) => void): void {
+    if (this.#isSearching) return;
+    this.#isSearching = true;
+    if (this.#unchecked.length === 0) this.#unchecked = this.#targets();
+    this.#find(this.#unchecked, filesPerCheck, (deleted) => {
+      this.#isSearching = false;
+      if (deleted.length === 0) return;
+      presence.mayBeMissing((isAllGone) => {
+        if (!isAllGone) for (const file of deleted) repair(file, deletion(file));
+      });
     });
-  });
+  }
+
+  /** Gives every deleted file a last repair. `done` gets a function that tells afterwards whether one of them is still missing. */
+  end(isJournalPresent: boolean, done: (loss: () => Failure | undefined) => void): void {
+    this.#unchecked = [];
+    this.#find(isJournalPresent ? this.#targets() : [], Number.POSITIVE_INFINITY, (deleted) => {
+      for (const file of deleted) file.repair(deletion(file));
+      done(() => {
+        const lost = deleted.find((file) => file.isNeeded());
+        return lost && deletion(lost, `and was not written anew before the end. ${lostDataAdvice}`);
+      });
+    });
+  }
+
+  /** Takes files from `queue` until `maxPresent` of them have turned out to exist. */
+  #find(queue: ScrubTarget[], maxPresent: number, done: (deleted: ScrubTarget[]) => void): void {
+    const deleted: ScrubTarget[] = [];
+    let present = 0;
+    loop((again) => {
+      const target = present < maxPresent ? queue.pop() : undefined;
+      if (target === undefined) return done(deleted.filter((one) => one.isNeeded()));
+      checkDeleted(this.#disk, target.path, (isDeleted) => {
+        if (isDeleted) deleted.push(target);
+        else present++;
+        again();
+      });
+    });
+  }
 }
 
-/** The damage of a file that {@link findDeleted} has found. */
-export function deletion({ path }: ScrubTarget, consequence = 'so it is written anew from memory.'): Failure {
+function deletion({ path }: ScrubTarget, consequence = 'so it is written anew from memory.'): Failure {
   const code = snapshotIdOf(path) === undefined ? 'E_DISK_MISSING' : 'E_SNAP_MISSING';
   return failure(code, `${path} was deleted, ${consequence}`, 65);
 }

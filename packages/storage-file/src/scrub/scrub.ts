@@ -29,7 +29,7 @@ const maxRetryMs = 60_000;
 const damageCodes = /^E_(?:JOURNAL_\w+|SNAP_\w+|\w+_DAMAGED|DISK_IO)$/u;
 
 /** Says whether the whole directory may have been deleted or moved. */
-interface Presence {
+export interface Presence {
   mayBeMissing(done: (mayBe: boolean) => void): void;
 }
 

@@ -1,6 +1,7 @@
 import { failure, isFailure } from '@quorate/interface';
-import type { Crc32, Disk } from '@quorate/interface';
+import type { Crc32, Disk, Failure, IncarnationHistory } from '@quorate/interface';
 import { parseChecked } from '../format/checked-json.ts';
+import { decodeIncarnations } from '../identity/incarnations-file.ts';
 import { decodeGenesis } from '../identity/member-record.ts';
 import { readFile, replaceFile } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';
@@ -32,6 +33,23 @@ export class SmallFiles {
   /** Called when the files were set aside, so that none of them comes back. */
   forget(): void {
     this.#contents.clear();
+  }
+
+  /** Implements `Storage.readLives`. */
+  readLives(done: (lives: readonly IncarnationHistory[] | undefined | Failure) => void): void {
+    const { directory, disk } = this.#location;
+    const path = `${directory}/lives`;
+    disk.list(directory, (names) => {
+      if (isFailure(names)) done(names);
+      else if (!names.includes('lives')) done(undefined);
+      else
+        readFile(disk, path, (bytes) => {
+          if (isFailure(bytes)) return done(bytes);
+          const lives = decodeIncarnations(path, bytes, disk.crc32);
+          if (!isFailure(lives)) this.remember('lives', bytes);
+          done(lives);
+        });
+    });
   }
 
   /** Replaces a file atomically. */

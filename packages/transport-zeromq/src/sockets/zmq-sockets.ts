@@ -15,7 +15,7 @@ export function zmqSockets(options: SocketOptions, crc32: Crc32 = zlib.crc32): N
   return {
     dial: (address, handlers) => new DialledSocket(address, options, handlers),
     lookup,
-    resolve: resolveWith(lookup),
+    resolve: resolveWith(lookup, process),
     listen: (address, handlers, done) => openPort(address, { options, handlers }, done),
     host: {
       soon: (run) => void setImmediate(run),
