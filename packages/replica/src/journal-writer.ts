@@ -122,6 +122,13 @@ export class JournalWriter<M> {
     return true;
   }
 
+  /** Marks a snapshot in place of one at the same index, which the core would ignore too. Returns false for any other snapshot. */
+  markAgain(meta: SnapshotMeta, done: () => void): boolean {
+    if (meta.index !== this.marked) return false;
+    this.appendOwn({ snapshotMark: meta, entries: [], commit: this.stored }, done);
+    return true;
+  }
+
   /** Starts the numbering of writes again, for a new core. */
   restart(): void {
     invariant(this.durable === this.coreWrites, 'all writes of the old core must be durable');

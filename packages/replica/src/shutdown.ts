@@ -21,7 +21,7 @@ export interface ShutdownParts<M> extends LastTransferParts<M> {
   readonly apply: AppliedState & StoppingParts<M>['apply'];
   readonly proposals: Uses<Proposals<M>, 'waiters' | 'refusals'>;
   readonly reads: Uses<Reads<M>, 'pending'>;
-  readonly snapshots: Uses<Snapshots<M>, 'abandon' | 'current' | 'calls'>;
+  readonly snapshots: Uses<Snapshots<M>, 'abandon'> & StoppingParts<M>['snapshots'];
   readonly pull: Uses<SnapshotPull<M>, 'cancel'>;
   readonly clientServer: Uses<NativeClientServer<M>, 'flush'> | undefined;
   readonly startup: Uses<Startup<M>, 'listening' | 'closeStorage' | 'done'>;

@@ -7,7 +7,7 @@ import type { Snapshots } from './snapshots.ts';
 export interface StoppingParts<M> {
   readonly member: Member<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'hold'>;
-  readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls'>;
+  readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls' | 'forgetDeleted'>;
 }
 
 /**
@@ -20,7 +20,10 @@ export function replaceDeletedSnapshot<M>({ member, apply, snapshots }: Stopping
     stateMachine.durable === undefined && member.wrongState === undefined && member.diskHealth.refusal === undefined;
   if (!canTake || snapshots.current === undefined || storage.snapshots.checkDeleted === undefined) return done();
   const take = (): void => {
+    // The deadline may have closed the member meanwhile.
+    if (member.state !== 'stopping') return;
     apply.hold(true);
+    snapshots.forgetDeleted();
     snapshots.calls.add(apply.applied, Number.POSITIVE_INFINITY, done);
   };
   return storage.snapshots.checkDeleted(snapshots.current.id, (isDeleted) => (isDeleted ? member.post(take) : done()));

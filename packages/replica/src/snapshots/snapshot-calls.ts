@@ -18,7 +18,7 @@ export class SnapshotCalls<M> {
   /** In the order of their indexes. */
   private calls: Call[] = [];
   /** The index of the last snapshot that was written. It is not written again while the core has yet to mark it. */
-  private writtenIndex: Index = 0;
+  writtenIndex: Index = 0;
 
   constructor(member: Member<M>) {
     this.member = member;

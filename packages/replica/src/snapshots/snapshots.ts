@@ -1,4 +1,4 @@
-import { isChanged, isFailure } from '@quorate/interface';
+import { isChanged, invariant, isFailure } from '@quorate/interface';
 import type { CoreLimits, Failure, Index, SnapshotMeta, SnapshotWriter, WriteNumber } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
@@ -20,7 +20,7 @@ const timeShareDivisor = 4;
 const idleMs = 100;
 
 interface SnapshotWiring<M> {
-  readonly writer: Pick<JournalWriter<M>, 'markForCore'>;
+  readonly writer: Pick<JournalWriter<M>, 'markForCore' | 'markAgain'>;
   /** Returns the id of the snapshot that is being downloaded, if any. */
   arriving(): string | undefined;
   /** Called after the state was replaced. */
@@ -115,6 +115,13 @@ export class Snapshots<M> {
     this.current = meta;
     this.lastIndex = meta?.index ?? 0;
     if (meta !== undefined) this.known.set(meta.id, meta);
+  }
+
+  /** Forgets the marked snapshot, whose file is gone, so that a stopping member takes another even if no entry has followed it. */
+  forgetDeleted(): void {
+    invariant(this.isFinal, 'a member that goes on needs a mark that its core knows');
+    this.current = undefined;
+    this.calls.writtenIndex = 0;
   }
 
   /** Keeps a downloaded snapshot until the core has marked it. */
@@ -314,7 +321,9 @@ export class Snapshots<M> {
     this.known.set(meta.id, meta);
     member.counters.snapshotsTaken += 1;
     member.emit({ type: 'snapshot', stage: 'taken', meta });
-    if (!this.wiring.writer.markForCore(meta, () => this.adopt(meta))) member.step({ type: 'snapshotTaken', meta });
+    const adopt = (): void => this.adopt(meta);
+    if (this.isFinal && this.wiring.writer.markAgain(meta, adopt)) return;
+    if (!this.wiring.writer.markForCore(meta, adopt)) member.step({ type: 'snapshotTaken', meta });
   }
 
   /** On a node: frees the slot, and accounts for the entries that stay in the journal besides a new snapshot at `index`. */

@@ -169,6 +169,20 @@ describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses files w
   });
 });
 
+test.skipIf(process.platform === 'win32').each(['raft', 'multi-paxos', 'zab'])(
+  'a member replaces at its close a deleted snapshot that no entry has followed, with %s',
+  async (core) => {
+    const { counter, closeInTime } = await member({ core });
+    await counter.execute('', call);
+    await counter.snapshot(call);
+    erase('snapshots');
+    await closeInTime();
+    const again = await member({ core });
+    expect(await again.counter.execute('', call)).toBe(2);
+    await again.close();
+  },
+);
+
 describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses its journal', (_, open) => {
   test('withdraws from a copy of its directory, also after a new segment there', async () => {
     const { counter, close, backUp } = await open();
