@@ -37,7 +37,8 @@ export function nameOf(call: string, given: unknown): string {
 /** Numbers and ids of databases have a text of their own. That of a list, a function or a plain object is an accident. */
 function ownTextOf(given: unknown): string | undefined {
   if (typeof given === 'string') return given;
-  if (given === undefined || given === null || Number.isNaN(given) || Array.isArray(given)) return undefined;
+  if (given === undefined || given === null || Array.isArray(given)) return undefined;
+  if (typeof given === 'number' && !Number.isFinite(given)) return undefined;
   if (['function', 'symbol', 'boolean'].includes(typeof given) || typeof given.toString !== 'function') return undefined;
   // oxlint-disable-next-line typescript/no-base-to-string -- The default text is recognized below.
   const text = String(given);

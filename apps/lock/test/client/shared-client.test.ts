@@ -121,7 +121,7 @@ test('every call refuses a name that is not one, and a wrong option, before it s
     client.observe(name, options)[Symbol.asyncIterator]().next(),
     client.withLock(['!first', name], options, () => undefined),
   ];
-  const others = [['a', 'b'], ['a'], Number.NaN, false, undefined, null, {}, Object.create(null), Symbol('s'), pause];
+  const others = [['a', 'b'], ['a'], Number.NaN, Infinity, false, undefined, null, {}, Object.create(null), Symbol('s'), pause];
   for (const name of [...others, '', '.', '..', 'a\uD800'] as never[]) {
     const calls = [...withOptions(name, {} as never), client.check(name, 1), client.checkNodeLock(name, 1)];
     expect(await Promise.all(calls.map(codeOf))).toEqual(times(7, () => 'E_NAME'));
