@@ -49,6 +49,8 @@ test('a protected znode shows neither data nor Stat, and no ACL shows a hash', a
   const parent = { acl: [{ id: 'me:x' }, { id: 'anyone' }], children: [{ name: 'secret', stat: null }] };
   expect((await get('/v1/nodes?path=/q')).body).toMatchObject(parent);
   expect(await get('/v1/nodes?path=/q/secret')).toMatchObject({ status: 403, body: { code: 'E_ACL' } });
+  const added = await ask(listeners.urls[0] ?? '', 'POST', '/v1/members', { peerUrls: ['tcp://n2:2888'], learner: true });
+  expect(added).toMatchObject({ status: 403, body: { code: 'E_ACL' } });
 });
 
 test('sessions are ordered by id or, at the leader, by how close they are to expiry', async () => {

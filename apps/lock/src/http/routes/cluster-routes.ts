@@ -1,7 +1,15 @@
+import { apiError } from '../api-error.ts';
 import type { JsonSchema } from '../json-schema.ts';
 import { replicaErrors } from '../route.ts';
 import type { Route } from '../route.ts';
 import { requestSchema, record } from '../schemas.ts';
+import { maySeeWholeTree } from '../tree-access.ts';
+
+const protectedZnodes = apiError(
+  403,
+  'E_ACL',
+  'a new member would receive znodes that this caller may not read. Start the member with --super-digest, and log in as that user.',
+);
 
 const urls: JsonSchema = {
   type: 'array',
@@ -52,8 +60,10 @@ export const clusterRoutes: readonly Route[] = [
     }),
     responses,
     serve: (api, call) => {
+      // With authentication off, anyone may call this route, and a new member gets what a backup has.
+      if (call.caller === undefined && !maySeeWholeTree(api, call)) return call.fail(protectedZnodes);
       const peerUrls = call.values['peerUrls'] as readonly string[];
-      api.member.addMember(call.response, { name: call.text('name'), peerUrls, learner: call.flag('learner') });
+      return api.member.addMember(call.response, { name: call.text('name'), peerUrls, learner: call.flag('learner') });
     },
   },
   {
