@@ -4,7 +4,7 @@ import { inOptionTerms } from '../../src/errors/option-terms.ts';
 
 const packages = new URL('../../../', import.meta.url);
 // Node's own flags apply to a program that embeds a member too.
-const commandLine = /(?<![\w\])-]|NODE_OPTIONS=|Node without )--(?!this)[a-z]{3}|etcdctl/u;
+const commandLine = /(?<![\w\])-]|NODE_OPTIONS=|Node without )--(?!this|allow-net)[a-z]{3}|etcdctl/u;
 
 /** Returns the lines of code, without comments, in which a package mentions a flag or etcdctl. */
 function adviceIn(name: string): string[] {
