@@ -32,11 +32,7 @@ export async function hostSpace(
   };
   return {
     async create() {
-      accounts = await node.createSpace('accounts', {
-        records: 'account',
-        placement: nodes < 3 ? { replicas: 1 } : {},
-        ...patiently,
-      });
+      accounts = await node.createSpace('accounts', { records: 'account', ...patiently });
       // Each batch is spread over all keys, so that early splits choose the same bounds as late ones would, with less to copy.
       const batches = Math.ceil((count * (accountBytes + commandBytes)) / batchBytes);
       for (let batch = position; batch < batches; batch += nodes) {
