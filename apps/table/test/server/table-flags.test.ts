@@ -1,8 +1,11 @@
 import { readdirSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { runNodeService } from '@quorate/server/service';
+import type { MemberFlags } from '@quorate/server/service';
 import { expect, test } from 'vitest';
 import { tableService } from '../../src/index.ts';
+import { settingsOf } from '../../src/server/table-flags.ts';
 import { scratch } from './client.ts';
 
 /** Runs a command line that must not start a node, and returns its exit code and output. */
@@ -41,6 +44,12 @@ test('its own flags are checked', async () => {
   expect(await run(['--engine', 'sqlite'])).toMatch(/^78 \S+ --engine must be one of memory, rocksdb/u);
   expect(await run(['--engine=rocksdb', '--storage=memory'])).toMatch(/^78 E_FLAG_VALUE: --engine rocksdb .*--storage file/mu);
   expect(await run(['--zone', 'z'.repeat(256)])).toMatch(/^78 E_FLAG_VALUE: --zone has 256 characters/u);
+});
+
+test('nodes on one host count as one machine, unless --machine says otherwise', () => {
+  const machineWith = (flag: string): string =>
+    settingsOf({ extra: new Map([['machine', flag]]) } as unknown as MemberFlags).place.machine;
+  expect([machineWith(''), machineWith('rack-1')]).toEqual([hostname(), 'rack-1']);
 });
 
 test.each([
