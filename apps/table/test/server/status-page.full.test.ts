@@ -11,7 +11,8 @@ test.skipIf(!isInstalled /* needs Chromium */)(
     const regions = ['eu', 'us', '<img src=x>'];
     const cluster = await startTableCluster({
       flags: ['--partition-bytes=65536'],
-      flagsOf: (i) => ['--region', regions[i] ?? ''],
+      // A machine is named after its host, and the names of hosts are long in a cloud.
+      flagsOf: (i) => ['--region', regions[i] ?? '', '--machine', `host${i + 1}.euwest1.compute.internal`],
     });
     onTestFinished(() => cluster.close());
     const chromium = await openChromium();
@@ -37,7 +38,7 @@ test.skipIf(!isInstalled /* needs Chromium */)(
     await cluster.nodes[1]?.end('SIGKILL');
     await shows('problems', /Nodes that are down: n2/u);
     await shows('partitions', /n2 us · down under-replicated 2 of 3 voters are up/u);
-    await shows('nodes', /n2 us \d+ 0 down/u);
+    await shows('nodes', /n2 us · host2\.euwest1\.compute\.internal \d+ 0 down/u);
     expect([faults, await page.locator('img').count(), await page.evaluate('document.documentElement.scrollWidth')]).toEqual([
       [],
       0,
