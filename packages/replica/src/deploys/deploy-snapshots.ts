@@ -96,7 +96,7 @@ export class DeploySnapshots<M> {
     if (this.stage !== 'catching-up') return;
     this.controlDeadlineMs = Number.POSITIVE_INFINITY;
     if (!this.isNeeded || member.diskHealth.isJournalMissing) return this.finish(undefined);
-    if (member.diskHealth.isStalled) return this.finish('its disk does not answer.');
+    if (!member.diskHealth.canTakeSnapshot) return this.finish('its disk does not answer.');
     if (apply.paused || pull.meta !== undefined || snapshots.nextMeta('s') === undefined)
       return this.finish('it has not caught up with its cluster.');
     this.stage = 'writing';

@@ -25,6 +25,9 @@ const missingAdvice = 'the journal of this member was deleted or moved, so it fo
 const missingRemedy =
   'Do not stop this process, because its memory may hold the last copy. Move the directory back if it still exists, in place of any copy. If no quorum is left, ' +
   'take a local backup at every member, and restore the most advanced one. The manual has the steps, under "A deleted data directory".';
+const lostSnapshotRemedy =
+  'E_SNAP_MISSING: the deleted snapshot could not be written anew. Do not stop this process, because its memory may hold the last copy. ' +
+  'Make room on the disk or repair it, and the member returns within a minute. Otherwise take a local backup.';
 
 type Target = Pick<DiskHealth<unknown>, 'report' | 'rank'> & {
   slowUntilMs?: number;
@@ -66,6 +69,8 @@ export class DiskHealth<M> {
   private readonly overflow = {};
   /** The witness of `watchFiles`. */
   private readonly files = {};
+  /** The witness of `noteSnapshotLost`. */
+  private readonly lostSnapshot = {};
   private stopWatching: (() => void) | undefined;
   private journalTarget: Target = this;
   private engineTarget: Target = this;
@@ -109,6 +114,11 @@ export class DiskHealth<M> {
     return this.journalTarget.lacksJournal === true;
   }
 
+  /** False if this member has withdrawn for a reason that a new snapshot would not end. */
+  get canTakeSnapshot(): boolean {
+    return !this.isJournalMissing && this.witnesses.size === (this.witnesses.has(this.lostSnapshot) ? 1 : 0);
+  }
+
   /** The reason for closing and refusing links while this member has withdrawn. */
   get linkReason(): string {
     return this.lacksJournal ? missingReason : stalledReason;
@@ -125,6 +135,12 @@ export class DiskHealth<M> {
       this.setStalled(this.files, this.lacksJournal);
     };
     this.stopWatching = member.options.storage.watchFiles?.((problem) => member.post(() => note(problem)));
+  }
+
+  /** Withdraws the member while it cannot replace a deleted snapshot, because a restart would lose whatever it acknowledged. */
+  noteSnapshotLost(isLost: boolean): void {
+    if (isLost && !this.causes.has(this.lostSnapshot)) this.member.log('error', lostSnapshotRemedy);
+    this.note(this.lostSnapshot, isLost ? 'the disk takes no new snapshot' : undefined);
   }
 
   /** Withdraws the node while more entries wait for its disk than it may keep in memory. */

@@ -62,12 +62,15 @@ export class DamageRepair<M> {
   private attempt(damage: Failure): void {
     const { member, apply, proposals, snapshots } = this.parts;
     if (this.isBusy || member.state !== 'running') return;
-    // A withdrawn member can write no snapshot, and must not give up its state for that.
-    if (member.diskHealth.refusal !== undefined) return void (this.failedSnapshots = 0);
+    // A member whose disk is stalled or gone can write no snapshot, and must not give up its state for that.
+    if (!member.diskHealth.canTakeSnapshot) return void (this.failedSnapshots = 0);
     // Stopping discards the state in memory, which only helps if others have it.
     const hasOthers = member.leader !== undefined && member.roster.config.voters.some((id) => id !== member.options.self);
-    // Whoever has deleted this member's snapshot may have deleted theirs too.
-    if (this.failedSnapshots >= maxFailedSnapshots && hasOthers && damage.code !== 'E_SNAP_MISSING') throw new MemberStop(damage);
+    if (this.failedSnapshots >= maxFailedSnapshots) {
+      // Whoever has deleted this member's snapshot may have deleted theirs too.
+      if (damage.code === 'E_SNAP_MISSING') member.diskHealth.noteSnapshotLost(true);
+      else if (hasOthers) throw new MemberStop(damage);
+    }
     this.isBusy = true;
     const takeSnapshot = (): void => snapshots.calls.begin(apply.applied, Infinity, (error) => this.ended(error));
     if (apply.applied > (snapshots.current?.index ?? 0)) return takeSnapshot();

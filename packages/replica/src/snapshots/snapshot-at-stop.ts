@@ -16,8 +16,7 @@ export interface StoppingParts<M> {
  */
 export function replaceDeletedSnapshot<M>({ member, apply, snapshots }: StoppingParts<M>, done: () => void): void {
   const { storage, stateMachine } = member.options;
-  const canTake =
-    stateMachine.durable === undefined && member.wrongState === undefined && member.diskHealth.refusal === undefined;
+  const canTake = stateMachine.durable === undefined && member.wrongState === undefined && member.diskHealth.canTakeSnapshot;
   if (!canTake || snapshots.current === undefined || storage.snapshots.checkDeleted === undefined) return done();
   const take = (): void => {
     // The deadline may have closed the member meanwhile.

@@ -382,6 +382,7 @@ export class Snapshots<M> {
   /** Called once the mark of a snapshot is durable. The core's marks and the replica's own may be reported out of order. */
   adopt(meta: SnapshotMeta): void {
     if (meta.index < (this.current?.index ?? 0)) return;
+    if (meta.id !== this.current?.id) this.member.diskHealth.noteSnapshotLost(false);
     this.current = meta;
     this.lastIndex = Math.max(this.lastIndex, meta.index);
     this.triedBytes = 0;

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { DamageRepair } from '../../src/snapshots/damage-repair.ts';
 
 /** A follower whose journal reports damage, and whose snapshots the test completes. */
@@ -10,7 +10,7 @@ function scene(voters: number[]) {
     state: 'running',
     leader: voters.at(-1),
     roster: { config: { voters } },
-    diskHealth: { refusal: undefined as string | undefined },
+    diskHealth: { canTakeSnapshot: true, noteSnapshotLost: vi.fn<(isLost: boolean) => void>() },
     options,
     post: (task: () => void) => task(),
   };
@@ -35,10 +35,10 @@ test('a member that has withdrawn takes no snapshot, and forgets those that fail
     damage();
     begun.shift()?.(new Error('the directory is gone'));
   }
-  member.diskHealth.refusal = 'the journal is gone';
+  member.diskHealth.canTakeSnapshot = false;
   damage();
   expect(begun).toEqual([]);
-  member.diskHealth.refusal = undefined;
+  member.diskHealth.canTakeSnapshot = true;
   damage();
   expect(begun).toHaveLength(1);
 });
@@ -52,6 +52,8 @@ test('after three failed snapshots a member gives up its state, unless no other 
     }
   expect(withOthers.damage).toThrow('a bad entry');
   expect(() => withOthers.damage('E_SNAP_MISSING')).not.toThrow();
+  expect(withOthers.member.diskHealth.noteSnapshotLost.mock.calls).toEqual([[true]]);
   alone.damage();
+  expect(alone.member.diskHealth.noteSnapshotLost).not.toHaveBeenCalled();
   expect(alone.begun).toHaveLength(1);
 });

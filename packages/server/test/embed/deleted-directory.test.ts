@@ -161,6 +161,42 @@ describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses files w
     await again.close();
   });
 
+  /** Deletes the snapshot of a disk that takes no new one, and waits until the counter refuses commands. */
+  async function withdrawn() {
+    const opened = await withSnapshot();
+    const { rename } = disk;
+    const fault = vi
+      .spyOn(disk, 'rename')
+      .mockImplementation((from, to, done) =>
+        to.endsWith('.snapshot') ? done(failure('E_DISK_IO', 'no rename', 74)) : rename.call(disk, from, to, done),
+      );
+    erase('**/*.snapshot');
+    await logged(/^error .*E_SNAP_MISSING: the deleted snapshot could not be written anew.*take a local backup/mu);
+    await expect(opened.counter.execute('', { timeoutMs: 300 })).rejects.toMatchObject({ outcome: 'not-applied' });
+    return { ...opened, repairDisk: () => fault.mockRestore() };
+  }
+
+  test('withdraws while it cannot replace its deleted snapshot, and returns once it has', async () => {
+    const { counter, backUp, repairDisk, closeInTime } = await withdrawn();
+    await backUp(at('saved'));
+    expect((await inspectBackup(at('saved'), { state })).state).toEqual({ total: 1 });
+    repairDisk();
+    await expect.poll(() => counter.execute('', call).catch(() => 0), { timeout: 20_000 }).toBe(2);
+    await closeInTime();
+    const again = await open();
+    expect(await again.counter.execute('', call)).toBe(3);
+    await again.close();
+  });
+
+  test('saves its state if it is closed before it has noticed that the disk works again', async () => {
+    const { repairDisk, closeInTime } = await withdrawn();
+    repairDisk();
+    await closeInTime();
+    const again = await open();
+    expect(await again.counter.execute('', call)).toBe(2);
+    await again.close();
+  });
+
   test('fails its close if it cannot replace its deleted snapshot', async () => {
     const { closeInTime } = await withSnapshot({ onFailure() {} });
     erase('**/*.snapshot');
