@@ -11,9 +11,9 @@ import type { BlockingReads } from './reads/blocking-reads.ts';
 import type { ReadResult, Watch } from './reads/read.ts';
 import { parseDuration } from './request/duration.ts';
 import { Fields, parseJson } from './request/fields.ts';
-import { ignoredFields, ignoredParameters } from './request/ignored-inputs.ts';
 import { Query } from './request/query.ts';
 import { tokenOf } from './request/token.ts';
+import { ignoredFields, ignoredParameters, refuseUnknownFields } from './request/unused-inputs.ts';
 import type { Route } from './route.ts';
 
 /** What all calls of a member share. */
@@ -26,7 +26,7 @@ export interface CallContext {
 
 /** These commands may be applied twice, so one that may have been lost with its leader is submitted again. */
 const idempotent = new Set<Op>(['renewSession', 'destroySession']);
-/** Clients choose the names of fields, so the number that is remembered and logged needs a bound. */
+/** Clients choose how to spell a field, so the number that is remembered and logged needs a bound. */
 const maxIgnored = 100;
 const noBody = Buffer.alloc(0);
 
@@ -94,11 +94,13 @@ export class Call {
     this.member.logger.warn(text);
   }
 
-  /** Returns the fields of the JSON body, or of a part of it. Throws a 400 if that is not an object. */
-  fields(value: unknown = parseJson(this.body) ?? {}, what = 'the body'): Fields {
+  /** Returns what `read` makes of the JSON body, or of a part of it. Throws a 400 if that is not an object, or has an unknown field. */
+  readFields<T>(read: (fields: Fields) => T, value: unknown = parseJson(this.body) ?? {}, what = 'the body'): T {
     const fields = new Fields(value, what);
+    const result = read(fields);
+    refuseUnknownFields(fields);
     this.#fields.push(fields);
-    return fields;
+    return result;
   }
 
   /** Throws a 403 unless the client has this level. */

@@ -121,11 +121,11 @@ it('logs a body that its route has no use for', async () => {
   expect(warnings).toEqual(['the body of PUT /v1/agent/check/pass/ is ignored']);
 });
 
-it('logs an unknown parameter of every read, and nothing of a request that fails', async () => {
+it('logs an unused parameter of every read, and nothing of a request that fails', async () => {
   const { http, warnings } = await filledMember();
   http('PUT /v1/agent/service/register', { Port: 80 });
   const paths = routes.filter(({ method }) => method === 'GET').map(({ path }) => path);
   http('PUT /v1/agent/check/pass/a');
-  for (const path of paths) http(`GET ${path.replace(/\/$/u, '/a')}?odd`);
-  expect(warnings).toEqual(paths.map((path) => `the parameter "odd" of GET ${path} is ignored`));
+  for (const path of paths) http(`GET ${path.replace(/\/$/u, '/a')}?near=n1`);
+  expect(warnings).toEqual(paths.map((path) => `the parameter "near" of GET ${path} is ignored`));
 });

@@ -20,29 +20,41 @@ it('refuses the inputs that would change a result', async () => {
 it('logs each of the others once', async () => {
   const cluster = await startCluster({ size: 1 });
   const { http } = cluster.leader();
-  const service = { Name: 'a', Locality: { Zone: 'z' }, Token: '', Unknown: 1, Check: { TTL: '9s', OutputMaxSize: 9 } };
+  const service = { Name: 'a', Locality: { Zone: 'z' }, Token: '', Unknown: 0, Check: { TTL: '9s', OutputMaxSize: 9 } };
   for (let i = 0; i < 2; i++) {
     http('PUT /v1/agent/service/register', service);
-    expect(http('GET /v1/health/service/a?near=_agent&unknown&passing=no').json).toHaveLength(1);
+    expect(http('GET /v1/health/service/a?near=_agent&cached&passing=no').json).toHaveLength(1);
   }
-  http('PUT /v1/session/create', { TLL: '10s', Name: 'misspelt' });
-  expect(cluster.warnings.map((text) => text.split('"')[1])).toEqual([
-    'Locality',
-    'Unknown',
-    'OutputMaxSize',
-    'near',
-    'unknown',
-    'TLL',
-  ]);
+  expect(cluster.warnings.map((text) => text.split('"')[1])).toEqual(['Locality', 'OutputMaxSize', 'near', 'cached']);
+});
+
+it.each([
+  ['PUT /v1/kv/a?cass=0', 'new', 'parameter "cass"'],
+  ['PUT /v1/kv/a?CAS=0', 'new', 'parameter "CAS"'],
+  ['PUT /v1/kv/a?aquire=session', 'new', 'parameter "aquire"'],
+  ['DELETE /v1/kv/a?cass=1', '', 'parameter "cass"'],
+  ['GET /v1/health/service/a?pasing', '', 'parameter "pasing"'],
+  ['PUT /v1/session/create', { TLL: '10s' }, 'field "TLL"'],
+  ['PUT /v1/agent/service/register', { Name: 'b', TTL: '9s' }, 'field "TTL"'],
+  ['PUT /v1/agent/service/register', { Name: 'b', Check: { TLL: '9s' } }, 'field "TLL"'],
+  ['PUT /v1/agent/check/register', { Name: 'b', TTL: '9s', Service: 'a' }, 'field "Service"'],
+  ['PUT /v1/agent/check/update/a', { Status: 'passing', Outptu: 'b' }, 'field "Outptu"'],
+  ['PUT /v1/txn', [{ KV: { Verb: 'set', Key: 'a', Valeu: 'YQ==' } }], 'field "Valeu"'],
+])('refuses the unknown name in %s %j, and changes nothing', async (line, body, name) => {
+  const { http, replica } = (await startCluster({ size: 1 })).leader();
+  http('PUT /v1/kv/a', 'old');
+  http('PUT /v1/agent/service/register', { Name: 'a', Check: { CheckID: 'a', TTL: '1h' } });
+  const { ordinal } = replica.status();
+  expect(http(line, body)).toMatchObject({ status: 400, text: expect.stringContaining(`Unknown ${name}`) });
+  expect(replica.status().ordinal).toBe(ordinal);
 });
 
 it('lets no client fill the log with names of fields', async () => {
   const cluster = await startCluster({ size: 1 });
-  const names = ['two\nlines', ...Array.from({ length: 500 }, (_, i) => `field${i}`)];
+  const names = Array.from({ length: 200 }, (_, i) => `${'_'.repeat(i % 20)}Sh${'_'.repeat(i / 20)}ell`);
   const body = { Name: 'a', TTL: '9s', ...Object.fromEntries(names.map((name) => [name, 1])) };
   cluster.leader().http('PUT /v1/agent/check/register', body);
   expect(cluster.warnings).toHaveLength(100);
-  expect(cluster.warnings[0]).toContain('a field with an unusual name');
 });
 
 it('logs a name and an address that DNS cannot serve', async () => {

@@ -34,24 +34,24 @@ export class Fields {
   constructor(value: unknown, what: string) {
     if (!isObject(value)) throw wrongType(what, 'an object');
     this.#sent = Object.entries(value);
-    for (const [name, field] of this.#sent) if (field !== null) this.#values.set(plain(name), field);
+    for (const [name, field] of this.#sent) if (field !== null) this.#values.set(plainName(name), field);
   }
 
   /** Returns the fields that no method has asked for, here or in a nested object, with the names as they were sent. */
   unread(): [string, unknown][] {
-    const own = this.#sent.filter(([name]) => !this.#read.has(plain(name)));
+    const own = this.#sent.filter(([name]) => !this.#read.has(plainName(name)));
     return [...own, ...[...this.#nested.values()].flatMap((fields) => fields.unread())];
   }
 
   /** True if a field has a value other than zero. Asking this does not count as reading the field. */
   isSet(name: string): boolean {
-    return !isZero(this.#values.get(plain(name)));
+    return !isZero(this.#values.get(plainName(name)));
   }
 
   /** Returns a field of any type. A number is a `LosslessNumber`. */
   get(name: string): unknown {
-    this.#read.add(plain(name));
-    return this.#values.get(plain(name));
+    this.#read.add(plainName(name));
+    return this.#values.get(plainName(name));
   }
 
   text(name: string): string | undefined {
@@ -127,7 +127,8 @@ export function isZero(value: unknown, depth = 0): boolean {
   );
 }
 
-const plain = (name: string): string => name.toLowerCase().replaceAll('_', '');
+/** The form in which the names of fields are compared. */
+export const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof LosslessNumber);

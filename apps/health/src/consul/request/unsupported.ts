@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { HttpError } from '../http-error.ts';
+import { refuseUnknownParameter } from './unused-inputs.ts';
 
 /** Parameters that select or extend a result in Consul, so that ignoring them would give a wrong one. */
 const parameters = new Set(
@@ -24,9 +25,10 @@ export function unknownPath(path: string): HttpError {
   return new HttpError(404, `quorate-health does not support ${feature ?? 'this path'}.`);
 }
 
-/** Throws if a request asks for something that is not supported and would change its result. */
+/** Throws if a request has an unknown parameter, or asks for something that is not supported and would change its result. */
 export function refuseUnsupported(query: URLSearchParams, headers: IncomingHttpHeaders, datacenter: string): void {
   for (const [name, value] of query) {
+    if (!parameters.has(name)) refuseUnknownParameter(name);
     // `consul members` asks for all segments, and there is only one.
     if (value === '' || (name === 'segment' && value === '_all')) continue;
     if (parameters.has(name)) throw new HttpError(400, `quorate-health does not support the parameter "${name}". Leave it out.`);

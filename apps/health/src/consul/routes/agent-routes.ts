@@ -28,7 +28,7 @@ export const agentRoutes: readonly Route[] = [
 ];
 
 function registerService(call: Call): void {
-  const { service, checks } = readService(call.fields());
+  const { service, checks } = call.readFields(readService);
   requireAccess(call, checks);
   if (service.name.includes('.')) call.warnOnce('DNS ignores a service whose "Name" has a dot. Use a hyphen instead.');
   if (service.address !== '' && !familyOf(service.address) && !isDomainName(service.address))
@@ -44,7 +44,7 @@ function registerService(call: Call): void {
 }
 
 function registerCheck(call: Call): void {
-  const check = readCheck(call.fields());
+  const check = call.readFields(readCheck);
   requireAccess(call, [check]);
   call.submit({ op: 'registerCheck', node: call.member.self.name, check }, (reply) =>
     answerRegistration(call, reply, check.serviceId),
@@ -71,8 +71,8 @@ function deregister(call: Call, op: 'deregisterService' | 'deregisterCheck'): vo
 }
 
 function update(call: Call): void {
-  const fields = call.fields();
-  report(call, statusOf(fields.text('Status') ?? ''), fields.text('Output') ?? '');
+  const [status = '', output = ''] = call.readFields((fields) => [fields.text('Status'), fields.text('Output')]);
+  report(call, statusOf(status), output);
 }
 
 function report(call: Call, status: CheckStatus, text: string): void {

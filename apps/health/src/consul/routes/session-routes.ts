@@ -36,8 +36,7 @@ export const sessionRoutes: readonly Route[] = [
 ];
 
 function create(call: Call): void {
-  const fields = call.fields();
-  const session = settingsOf(fields, nodeName(call, fields.text('Node') || call.member.self.name));
+  const session = call.readFields((fields) => settingsOf(fields, nodeName(call, fields.text('Node') || call.member.self.name)));
   call.submit({ op: 'createSession', session }, (refusal) => {
     switch (refusal?.refused) {
       case undefined:

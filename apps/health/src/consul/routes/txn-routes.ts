@@ -29,7 +29,7 @@ function serve(call: Call): void {
   if (!Array.isArray(body)) throw new HttpError(400, 'Request decode failed: the body must be a list of operations.');
   if (body.length > maxOperations)
     throw new HttpError(413, `Transaction contains too many operations (${body.length} > ${maxOperations})`);
-  const operations = body.map((item) => operationOf(call.fields(item, 'each operation')));
+  const operations = body.map((item) => call.readFields(operationOf, item, 'each operation'));
   const answer = ({ results, failures }: ReturnType<typeof transact>): void => {
     const errors = failures.map(({ at, failure }) => {
       const { verb, key } = operations[at] as KeyOperation;
