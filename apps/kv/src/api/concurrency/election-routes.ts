@@ -10,7 +10,8 @@ import {
   ResignRequest,
 } from '@quorate/codec-protobuf/etcd';
 import type { KeyValue } from '@quorate/codec-protobuf/etcd';
-import { Code, rpcStatus } from '../../grpc/rpc-status.ts';
+import { Code, RpcError, rpcStatus, type RpcStatus } from '../../grpc/rpc-status.ts';
+import type { PermissionRule } from '../../store/auth/user-permissions.ts';
 import { encoded } from '../../store/operations/operation.ts';
 import { singleRequest, unary } from '../route.ts';
 import type { Route, SingleRequestCall, StreamRoute } from '../route.ts';
@@ -57,11 +58,13 @@ export const campaign: StreamRoute<ConcurrencyContext> = singleRequest(CampaignR
 export const observe: StreamRoute<ConcurrencyContext> = singleRequest(LeaderRequest, async (call, { name }) => {
   const { service, stream, signal } = call;
   const candidates = candidatesOf(name);
-  const caller = await service.credentials.admit(stream, (permissions) => permissions.reads(candidates.key, candidates.rangeEnd));
+  const rule: PermissionRule = (permissions) => permissions.reads(candidates.key, candidates.rangeEnd);
+  const caller = await service.credentials.admit(stream, rule);
+  const refusal = (): RpcStatus | undefined => service.credentials.refusalOf(stream, caller.principal, rule);
   for (;;) {
     const { kv, revision } = await firstCandidate(service, caller, name);
     const leader = kv ?? (await nextEvents(service, [{ ...candidates, startRevision: revision + 1 }], signal))[0]?.kv;
-    if (leader !== undefined) await follow(call, leader, Math.max(revision, leader.modRevision));
+    if (leader !== undefined) await follow(call, leader, Math.max(revision, leader.modRevision), refusal);
   }
 });
 
@@ -70,6 +73,7 @@ async function follow(
   { service, stream, signal, untilWritable }: SingleRequestCall<ConcurrencyContext>,
   leader: KeyValue,
   from: number,
+  refusal: () => RpcStatus | undefined,
 ): Promise<void> {
   let revision = from;
   let events: readonly Event[] = [Event.create({ kv: leader })];
@@ -78,6 +82,8 @@ async function follow(
       if (type === EventType.DELETE) return;
       revision = Math.max(revision, kv.modRevision);
       await untilWritable();
+      const refused = refusal();
+      if (refused !== undefined) throw new RpcError(refused);
       service.send(stream, revision, [encoded(LeaderResponse, { kv })]);
     }
     events = await nextEvents(service, [{ key: leader.key, startRevision: revision + 1 }], signal);

@@ -14,7 +14,7 @@ import { maxExtensionMs } from '../../store/leases/lease-expiry.ts';
 import { Method, withMethod } from '../../store/method.ts';
 import { encoded } from '../../store/operations/operation.ts';
 import { Status } from '../../store/status.ts';
-import { streamCheck } from '../auth/stream-user.ts';
+import { streamUser } from '../auth/stream-user.ts';
 import type { RouteContext } from '../context.ts';
 import { etcdErrors } from '../etcd-errors.ts';
 import { commandRoute, queryRoute, unary } from '../route.ts';
@@ -59,7 +59,7 @@ function timeToLive(service: RouteContext, call: RpcCall, { ID }: LeaseTimeToLiv
 
 export const keepAlive: StreamRoute<KeepAliveContext> = (service, stream) => {
   const { renewals } = service;
-  const check = streamCheck(service, stream);
+  const { check } = streamUser(service, stream);
   let unanswered = 0;
   let isLast = false;
   const renewed: RenewalCallback = (result, ID, revision) => {

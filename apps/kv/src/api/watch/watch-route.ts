@@ -1,12 +1,16 @@
 import { WatchRequest } from '@quorate/codec-protobuf/etcd';
 import type { WatchCreateRequest } from '@quorate/codec-protobuf/etcd';
-import { Code, codeName } from '../../grpc/rpc-status.ts';
+import { Code, codeName, rpcStatus } from '../../grpc/rpc-status.ts';
+import type { PermissionRule } from '../../store/auth/user-permissions.ts';
 import { Status } from '../../store/status.ts';
 import { watchedKeys } from '../../store/watch/watcher.ts';
-import { streamCheck } from '../auth/stream-user.ts';
+import { streamUser } from '../auth/stream-user.ts';
 import { etcdErrors, storeErrors } from '../etcd-errors.ts';
 import type { AuthRouteContext, StreamRoute } from '../route.ts';
 import type { WatchScheduler } from './watch-scheduler.ts';
+
+/** At this code clients open a new stream, on which each watcher is checked anew, and those that are still allowed go on. */
+const permissionLost = rpcStatus(Code.unavailable, 'the login of this stream has lost a permission that it needs. Watch again.');
 
 /** What the Watch stream needs. */
 export interface WatchContext extends AuthRouteContext {
@@ -18,13 +22,18 @@ export interface WatchContext extends AuthRouteContext {
  * front.
  */
 export const watch: StreamRoute<WatchContext> = (service, stream) => {
+  const { check, isStillAllowed } = streamUser(service, stream);
+  const readsWatched: PermissionRule = (permissions) =>
+    watchers.watchers.values().every(({ keys }) => permissions.readsAll(keys));
   const watchers = service.watches.hub.open({
     get isFull() {
       return stream.isFull;
     },
-    send: (revision, chunks) => service.send(stream, revision, chunks),
+    send(revision, chunks) {
+      if (watchers.watchers.size === 0 || isStillAllowed(readsWatched)) service.send(stream, revision, chunks);
+      else stream.end(permissionLost);
+    },
   });
-  const check = streamCheck(service, stream);
   let isOpen = true;
   const create = (request: WatchCreateRequest): void => {
     // As in etcd, the revision is checked before the permission.

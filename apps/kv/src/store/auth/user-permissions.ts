@@ -29,7 +29,11 @@ export class UserPermissions {
   }
 
   reads(key: Uint8Array, rangeEnd: Uint8Array = emptyBytes): boolean {
-    return this.covers('readable', intervalOf({ key, rangeEnd }));
+    return this.readsAll(intervalOf({ key, rangeEnd }));
+  }
+
+  readsAll(keys: KeyInterval): boolean {
+    return this.covers('readable', keys);
   }
 
   writes(key: Uint8Array, rangeEnd: Uint8Array = emptyBytes): boolean {

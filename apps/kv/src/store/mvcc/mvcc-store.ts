@@ -42,10 +42,10 @@ export interface KeyRange {
 /** Pins a revision, so that a compaction does not free the versions that a reader still needs. */
 export interface Hold {
   readonly revision: number;
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** The store's `replacedBytes` when the hold was taken. */
   readonly replacedBytes: number;
-  /** True once a compaction has revoked the hold, because it pinned more than `mostBytes`. */
+  /** True once a compaction has revoked the hold, because it pinned more than `maxBytes`. */
   isLost: boolean;
 }
 
@@ -243,7 +243,7 @@ export class MvccStore {
     this.keptDeletions = { bytes: 0, keys: 0 };
     this.firstWatchable = this.version > 1 ? revision : revision + 1;
     for (const hold of this.holds) {
-      if (hold.revision >= revision || this.replacedBytes - hold.replacedBytes <= hold.mostBytes) continue;
+      if (hold.revision >= revision || this.replacedBytes - hold.replacedBytes <= hold.maxBytes) continue;
       hold.isLost = true;
       this.holds.delete(hold);
     }
@@ -258,7 +258,7 @@ export class MvccStore {
     this.committed = counterAfterRecovery(this.committed, wallMs);
     this.compact(this.committed);
     for (const hold of this.holds) {
-      if (hold.mostBytes === Infinity) continue;
+      if (hold.maxBytes === Infinity) continue;
       hold.isLost = true;
       this.holds.delete(hold);
     }
@@ -269,7 +269,7 @@ export class MvccStore {
    * more than `maxBytes` have been overwritten since it was taken.
    */
   hold(revision: number, maxBytes: number): Hold {
-    const hold = { revision, mostBytes: maxBytes, replacedBytes: this.replacedBytes, isLost: false };
+    const hold = { revision, maxBytes: maxBytes, replacedBytes: this.replacedBytes, isLost: false };
     this.holds.add(hold);
     return hold;
   }

@@ -135,5 +135,38 @@ test('the stream of a deleted user has an invalid token', async () => {
   const stream = ann.watch('a');
   await stream.next();
   await root.call('Auth/UserDelete', { name: 'ann' });
+  stream.send({ cancelRequest: { watchId: 0 } });
+  expect((await stream.next()).canceled).toBe(true);
   expect((await stream.send(watching('a')).next()).cancelReason).toContain('invalid auth token');
+});
+
+test.each([
+  ['Auth/UserDelete', { name: 'ann' }],
+  ['Auth/UserChangePassword', { name: 'ann', password: 'new' }],
+  ['Auth/UserRevokeRole', { name: 'ann', role: 'ann' }],
+  ['Auth/RoleRevokePermission', { role: 'ann', ...range('a', 'c') }],
+])('a watch and an Observe get no event after %s', async (method, request) => {
+  const { ann, root } = await guarded();
+  const { leader } = await root.call('Election/Campaign', { name: bytes('b'), lease: await root.grant(), value: bytes('old') });
+  const streams = [ann.watch('b', { rangeEnd: bytes('c') }), ann.open('Election/Observe', { name: bytes('b') })];
+  for (const stream of streams) await stream.next();
+  // A change that takes nothing from Ann.
+  await root.call('Auth/RoleAdd', { name: 'other' });
+  await root.call('Election/Proclaim', { leader, value: bytes('public') });
+  for (const stream of streams) await stream.next();
+  await root.call(method, request);
+  await root.call('Election/Proclaim', { leader, value: bytes('secret') });
+  expect(await streams[0].ended).toMatch(/^14 /u);
+  expect(await streams[1].ended).toMatch(/^(?:7|16) /u);
+  expect(streams.flatMap(({ messages }) => messages)).toEqual([]);
+});
+
+test('a watch that began without a login ends when authentication is enabled', async () => {
+  const { root, watch, login, as } = await guarded();
+  await root.call('Auth/AuthDisable');
+  const stream = watch('a');
+  await stream.next();
+  await root.call('Auth/AuthEnable');
+  await as(await login('root')).put('a');
+  expect([await stream.ended, stream.messages]).toEqual([expect.stringMatching(/^14 /u), []]);
 });
