@@ -33,6 +33,8 @@ export const opCodes = {
   whoAmI: 107,
   /** An extension of this service, which tells `migrate` whether a znode is a container or has a TTL. */
   getLifetime: 7001,
+  /** An extension of this service, which tells `migrate` how many named locks are held. They are no znodes. */
+  countNamedLocks: 7002,
 } as const;
 
 /** The error codes of replies. All are ZooKeeper's own, because its clients throw on a code that they do not know. */

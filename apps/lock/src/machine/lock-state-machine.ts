@@ -37,6 +37,8 @@ export interface LockStateMachine extends StateMachine {
   readonly attachments: ReadonlyMap<number, Attachment>;
   /** The open sessions. Read them only between commands, and do not keep this object: installing a snapshot replaces it. */
   readonly sessions: Pick<SessionRegistry, 'get' | 'all' | 'size'>;
+  /** The number of named locks, semaphores and elections that are held, or in their lock delay. */
+  readonly namedLockCount: number;
   /** The stored server number of each member: the N of `server.N` in ZooKeeper's tools. */
   readonly serverNumbers?: readonly ServerNumber[];
   /** The estimated memory use of the state, and its limit. Installing a snapshot replaces this object. */
@@ -103,6 +105,10 @@ class LockMachine implements LockStateMachine {
 
   get tree(): ZnodeTree {
     return this.state.tree;
+  }
+
+  get namedLockCount(): number {
+    return this.state.table.size;
   }
 
   get attachments(): ReadonlyMap<number, Attachment> {

@@ -24,7 +24,7 @@ interface Migration {
   readonly source: SourceOptions;
   /** How to wait for the cut-over. If undefined (`--now`), the first consistent copy is used, even if writes continue. */
   readonly cutOver: CutOver | undefined;
-  /** If false, a tree with ephemeral znodes is not copied, because their owners may still count on their locks. */
+  /** If false, a source with ephemeral znodes or named locks is not copied, because their owners may still count on their locks. */
   readonly dropsEphemerals: boolean;
   readonly timeoutMs: number;
   readonly say: (line: string) => void;
@@ -34,6 +34,9 @@ interface Migration {
 const firstWelcomeMs = 1000;
 const retryMs = 500;
 const pollMs = 100;
+const olderSource =
+  'the source is a quorate-lock of an earlier release, which does not report whether named locks are held. Nothing was saved. ' +
+  'Upgrade it, or stop all its clients and add --drop-ephemerals.';
 
 /**
  * Copies the source's znodes. Watch events are lost with their connection, so after a disconnect the copy starts over at the next
@@ -54,6 +57,7 @@ export async function copySource(migration: Migration): Promise<Copy> {
     try {
       connection = await SourceConnection.open(endpoint, source, isHurried ? firstWelcomeMs : undefined);
       await connection.prepare(source, unsupported);
+      if (unsupported.has('countNamedLocks') && !migration.dropsEphemerals) throw new CommandError('E_SOURCE', olderSource, 74);
       progress.reached = 'server';
       const mirror = await fill(connection, source);
       progress.reached = 'tree';
@@ -97,7 +101,7 @@ async function fill(connection: SourceConnection, { scope }: SourceOptions): Pro
 async function finish(context: FollowContext): Promise<Copy> {
   const { connection, mirror, cutOver } = context;
   const zxid = await (cutOver === undefined ? findConsistentCopy(context) : followUntilQuiet(context, cutOver));
-  const held = describeEphemerals(context);
+  const held = describeHeldLocks(context);
   if (held !== undefined) {
     const advice =
       'Nothing was saved. Stop their owners and wait until their sessions have ended. For a rehearsal, add --drop-ephemerals.';
@@ -129,8 +133,9 @@ async function findConsistentCopy({ connection, mirror, timeoutMs }: FollowConte
   throw new CommandError('E_SOURCE_BUSY', text, 74);
 }
 
-function describeEphemerals({ mirror, dropsEphemerals }: FollowContext): string | undefined {
+function describeHeldLocks({ connection: { namedLocks }, mirror, dropsEphemerals }: FollowContext): string | undefined {
   if (dropsEphemerals) return undefined;
+  if (namedLocks !== 0) return `the source has named locks that are held (${namedLocks}), which GET /v1/locks lists`;
   const paths = [];
   for (const [path, { stat }] of mirror.nodes) if (stat.ephemeralOwner !== 0n) paths.push(path);
   return paths.length === 0
@@ -150,7 +155,7 @@ async function followUntilQuiet(context: FollowContext, { isAsked, quietMs }: Cu
     await connection.sync();
     const zxid = await mirror.catchUp();
     await pause(quietMs);
-    const held = describeEphemerals(context);
+    const held = describeHeldLocks(context);
     if (held !== undefined && held !== reported) say(`${held}. The cut-over waits until their sessions have ended.`);
     reported = held;
     if (held !== undefined) continue;

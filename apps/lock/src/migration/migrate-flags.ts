@@ -12,7 +12,7 @@ export const migrateFlags: readonly FlagDefinition[] = connectionFlags(
       name: 'drop-ephemerals',
       kind: 'switch',
       default: 'false',
-      help: 'finish although ephemeral znodes exist; the copy lacks them, so the locks that they hold are free in it',
+      help: 'finish although ephemeral znodes or named locks exist; the copy lacks them, so those locks are free in it',
     },
     duration('quiet-time', 1000, 'milliseconds without a change that the cut-over waits for'),
     duration(

@@ -35,10 +35,10 @@ export interface ReadGroup {
 /** The maximum number of read groups in flight. The server buffers their replies, each of which can be a megabyte. */
 const maxGroupsInFlight = 64;
 const recursiveMode = 1;
-const optionalOperations = new Set<Operation['op']>(['whoAmI', 'addWatch', 'getLifetime']);
+const optionalOperations = new Set<Operation['op']>(['whoAmI', 'addWatch', 'getLifetime', 'countNamedLocks']);
 /**
  * Session ids of this service stay below this value, while ZooKeeper's have a timestamp in their upper bits. That tells the two
- * apart, so that ZooKeeper is never sent our extension `getLifetime`.
+ * apart, so that ZooKeeper is never sent our extensions.
  */
 const firstForeignSession = 0x10_0000_0000_0000n;
 const nodeErrors = new Set<number>([errorCodes.ok, errorCodes.noNode, errorCodes.noAuth]);
@@ -49,7 +49,10 @@ export class SourceConnection {
   isSuperuser = false;
   /** True if the server reports which znodes are containers or have a TTL. This service does, and ZooKeeper does not. */
   reportsLifetimes = false;
+  /** The number of the source's named locks at the last `sync`. ZooKeeper has none. */
+  namedLocks = 0;
   notified: (event: WatchEvent) => void = () => {};
+  private reportsNamedLocks = false;
   private readonly link: ZooKeeperLink;
 
   private constructor(link: ZooKeeperLink) {
@@ -92,7 +95,9 @@ export class SourceConnection {
       const { identities = [] } = await this.call({ op: 'whoAmI' });
       this.isSuperuser = identities.some(({ scheme }) => scheme === superuser.scheme);
     }
-    if (this.link.welcome.id >= 0n && this.link.welcome.id < firstForeignSession && !unsupported.has('getLifetime')) {
+    const isThisService = this.link.welcome.id >= 0n && this.link.welcome.id < firstForeignSession;
+    this.reportsNamedLocks = isThisService && !unsupported.has('countNamedLocks');
+    if (isThisService && !unsupported.has('getLifetime')) {
       await this.call({ op: 'getLifetime', path: specialPaths.root });
       this.reportsLifetimes = true;
     }
@@ -102,6 +107,7 @@ export class SourceConnection {
   /** Waits until the server has applied every write that was acknowledged before, and their watch events have arrived. */
   async sync(): Promise<void> {
     baseAbove((await this.call({ op: 'sync', path: specialPaths.root })).zxid);
+    if (this.reportsNamedLocks) this.namedLocks = (await this.call({ op: 'countNamedLocks' })).count ?? 0;
   }
 
   /**

@@ -97,7 +97,7 @@ export interface ZooKeeperServerOptions {
   /** The member's health, for the four-letter words. Default: healthy while it knows a leader and has caught up. */
   readonly health?: () => { readonly healthy: boolean };
   /** The state machine of that replica. */
-  readonly machine: Pick<LockStateMachine, 'tree' | 'attachments' | 'serverNumbers'>;
+  readonly machine: Pick<LockStateMachine, 'tree' | 'namedLockCount' | 'attachments' | 'serverNumbers'>;
   readonly host: Pick<Host, 'monotonicMs' | 'wallMs' | 'endOfTurn' | 'at'>;
   readonly secrets: Secrets;
   readonly settings: ZooKeeperSettings;

@@ -168,6 +168,25 @@ describe('the copy', () => {
     expect(await migration.ended).toContain('ephemeral znodes left out: 0');
   });
 
+  test('waits until a named lock is free', async () => {
+    const { migrate, through, file } = await subtree('/named');
+    const lock = await source.client().acquire('named');
+    expect(await migrate()).toMatch(/^E_SOURCE_BUSY: the source has named locks that are held \(1\)/u);
+    const migration = through(`127.0.0.1:${port}`, '--quiet-time=1');
+    migration.input.write('\n');
+    await migration.until(/named locks .* The cut-over waits/u);
+    expect(existsSync(file('copy'))).toBe(false);
+    await lock.release();
+    expect(await migration.ended).toContain('Copied the tree');
+  });
+
+  test('is made of a release that does not report named locks only with --drop-ephemerals', async () => {
+    const { through } = await subtree('/unreported');
+    const { address } = await relay(port, (type) => (type === opCodes.countNamedLocks ? 'unknown' : undefined));
+    expect(await through(address, '--now').ended).toMatch(/E_SOURCE: .*earlier release.*add --drop-ephemerals/u);
+    expect(await through(address, '--now', '--drop-ephemerals').ended).toContain('Copied the tree');
+  });
+
   test('waits for the clients to stop', async () => {
     const { call, through, copied } = await subtree('/late');
     let isWriting = true;

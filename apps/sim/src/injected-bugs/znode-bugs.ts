@@ -109,7 +109,7 @@ export const znodeBugs: readonly KnownBug[] = [
     change: lagging,
     service: withServerOptions(({ machine }) => {
       const tree = new Proxy(machine.tree, { get: (_first, name): unknown => Reflect.get(machine.tree, name) });
-      return { machine: { tree, attachments: machine.attachments } };
+      return { machine: { tree, attachments: machine.attachments, namedLockCount: machine.namedLockCount } };
     }),
   },
   {

@@ -67,6 +67,7 @@ export const zooKeeperRows = (path: string): Readonly<Record<string, readonly [A
   getEphemerals: ['clients', { path }],
   sync: ['clients', { path }],
   whoAmI: ['clients'],
+  countNamedLocks: ['clients'],
   // These operations are not implemented: every client gets `Unimplemented`.
   check: ['clients', { path }],
   deleteContainer: ['clients', { path }],

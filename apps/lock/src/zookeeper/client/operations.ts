@@ -34,7 +34,7 @@ export type Operation =
       readonly members?: string;
       readonly version?: number;
     }
-  | { readonly op: 'ping' | 'whoAmI' | 'closeSession' };
+  | { readonly op: 'ping' | 'whoAmI' | 'closeSession' | 'countNamedLocks' };
 
 /** The frame of a request. */
 export function encodeRequest(writer: JuteWriter, xid: number, operation: Operation): Uint8Array {

@@ -64,6 +64,7 @@ export function readResult(type: number, reader: JuteReader): Result {
     case opCodes.getChildren2:
       return { error, names: reader.texts(), stat: readStat(reader) };
     case opCodes.getAllChildrenNumber:
+    case opCodes.countNamedLocks:
       return { error, count: reader.int() };
     case opCodes.getLifetime:
       return { error, lifetime: { isContainer: reader.bool(), ttlMs: reader.long() } };

@@ -44,6 +44,7 @@ export function kindOf(type: number): RequestKind {
     case opCodes.multiRead:
     case opCodes.getAllChildrenNumber:
     case opCodes.getLifetime:
+    case opCodes.countNamedLocks:
     case opCodes.ping:
     case opCodes.addWatch:
     case opCodes.checkWatches:
@@ -109,6 +110,9 @@ function writeBody(connection: RequestContext, type: number, reader: JuteReader,
       return multiRead(connection, reader, reply);
     case opCodes.getLifetime:
       return getLifetime(connection, reader, reply);
+    case opCodes.countNamedLocks:
+      reply.int(connection.server.options.machine.namedLockCount);
+      return errorCodes.ok;
     case opCodes.getEphemerals:
       return getEphemerals(connection, reader, reply);
     case opCodes.addWatch:
