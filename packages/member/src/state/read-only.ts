@@ -3,6 +3,7 @@ import { type Application, applicationKey, type Patches } from '@quorate/replica
 import { absent, fasterScan, type Items, itemsKey } from './list-scans.ts';
 import { CallMeter } from './memory/call-meter.ts';
 import { inheritedValue } from './mutations/draft/new-objects.ts';
+import { type Sequence, sequenceOf } from './mutations/patches/long-list.ts';
 import type { OnMissing } from './shape/lost-fields.ts';
 import { notedVersion, withVersion } from './shape/version-of.ts';
 
@@ -122,7 +123,7 @@ class ListHandler extends ViewHandler {
 
 class ListItems implements Items {
   readonly proxy: object;
-  readonly #list: readonly unknown[];
+  readonly #list: Sequence;
   readonly #views: Views;
   /**
    * For a long list in a tree, each record followed by its view. That is twice as fast as a map. The record tells whether the list has changed,
@@ -132,7 +133,7 @@ class ListItems implements Items {
 
   constructor(list: readonly unknown[], views: Views, records: object[] | undefined) {
     this.proxy = views.of(list) as object;
-    this.#list = list;
+    this.#list = sequenceOf(list);
     this.#views = views;
     this.#records = records;
   }
@@ -142,7 +143,7 @@ class ListItems implements Items {
   }
 
   item(index: number): unknown {
-    const item = this.#list[index];
+    const item = this.#list.at(index);
     const records = this.#records;
     if (item === undefined) return absent;
     if (records === undefined || typeof item !== 'object' || item === null || Array.isArray(item)) return this.#views.of(item);

@@ -9,6 +9,7 @@ import type { Prelude } from '../shape/prelude.ts';
 import { Overlay } from './patches/overlay.ts';
 import { encodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
+import type { Store } from './patches/store.ts';
 import { applyWrites, pathText, type Write } from './patches/writes.ts';
 import { type Mutations, type OnBug, type Outcome, refused, runMutation, tooLarge } from './run-mutation.ts';
 
@@ -23,6 +24,8 @@ interface Settings {
   readonly name: string;
   readonly maxBytes: number;
   readonly callLimit: CallLimit | undefined;
+  /** The store of the state, which counts the keys of a wide object without listing them. */
+  readonly store?: Store;
   readonly preludeFor?: (state: object) => Prelude | undefined;
   readonly knownFields?: () => KnownFields;
   readonly lostFields?: (known: KnownFields | undefined) => readonly Default[];
@@ -47,7 +50,7 @@ export class Chain {
   readonly #stateOf: () => object;
   #known: object | undefined;
   readonly #settings: Settings;
-  readonly #overlay = new Overlay();
+  readonly #overlay: Overlay;
   #oldest: Pending | undefined;
   #newest: Pending | undefined;
   #prepared: Prepared | undefined;
@@ -64,6 +67,7 @@ export class Chain {
     this.#definition = definition;
     this.#stateOf = stateOf;
     this.#settings = settings;
+    this.#overlay = new Overlay(settings.store);
   }
 
   get #state(): object {
@@ -91,7 +95,7 @@ export class Chain {
     const meter = new CallMeter('mutation', callLimit);
     const [state, view] = [this.#state, this.#overlay];
     const onMissing = refusingLost(this.#lost, state, view);
-    let outcome = runMutation(this.#definition, { state, view, meter, onBug, onMissing }, command, stamp);
+    let outcome = runMutation(this.#definition, { state, view, meter, maxBytes, onBug, onMissing }, command, stamp);
     let patch = this.#encode(base, id, outcome);
     if (patch.length > maxBytes) {
       outcome = tooLarge(outcome, patch.length, maxBytes);

@@ -13,6 +13,7 @@ import { finish, type KeysOf, type Steps } from '../upgrades/walk.ts';
 import { Chain } from './chain.ts';
 import { decodePatch } from './patches/patch-format.ts';
 import { sizedStore } from './patches/sized-store.ts';
+import { restoreArrays } from './patches/store.ts';
 import { applyWrites, withCopies, type Write } from './patches/writes.ts';
 import type { Mutations, OnBug } from './run-mutation.ts';
 import { slicedRestore } from './snapshots/sliced-restore.ts';
@@ -31,8 +32,8 @@ type StateOwner = Readonly<Pick<CurrentState<object>, 'state' | 'version' | 'sha
  * Applies patches to a plain state, and makes them on the leader. Every plain state takes patches, so members with `commands` and members
  * with `mutations` can run side by side.
  *
- * Invariant: while `history` is `patches`, the state is a tree of ordinary objects without `undefined`. It shares none of them
- * with the program or with another state, and changes only through `#store`.
+ * Invariant: while `history` is `patches`, the state is a tree of ordinary objects and long lists without `undefined`. It shares none of
+ * them with the program or with another state, and changes only through `#store`.
  */
 export class PatchedState implements Patches {
   history: Patches['history'] = 'empty';
@@ -87,6 +88,7 @@ export class PatchedState implements Patches {
       name,
       maxBytes,
       callLimit: this.callLimit,
+      store: this.#snapshots.store,
       onBug: this.#observers.onBug,
       knownFields: () => this.#owner.shape.repeated(),
       lostFields: (known) => this.#owner.shape.lostFields(known),
@@ -149,7 +151,10 @@ export class PatchedState implements Patches {
   /** Called before a command changes the state, and after a snapshot without patches has replaced it. */
   leave(history: 'empty' | 'commands'): void {
     this.close();
-    if (this.history === 'patches') this.#snapshots.detach();
+    if (this.history === 'patches') {
+      this.#snapshots.detach();
+      restoreArrays(this.#owner.state);
+    }
     this.history = history;
     this.#upgrade = undefined;
   }

@@ -7,10 +7,10 @@ import { isStackOverflow } from '../memory/stack-trial.ts';
 import { checkPlain, textOf } from '../plain-values.ts';
 import type { OnMissing } from '../shape/lost-fields.ts';
 import type { StateDefinition } from '../state-definition.ts';
-import { recordWrites } from './draft/record-writes.ts';
+import { LimitError, recordWrites } from './draft/record-writes.ts';
 import { encodingSize } from './draft/value-sizes.ts';
 import type { Effects } from './patches/patch-format.ts';
-import type { View } from './patches/store.ts';
+import type { Store } from './patches/store.ts';
 import { withCopies } from './patches/writes.ts';
 import type { Refusal } from './refusals.ts';
 
@@ -39,7 +39,14 @@ const cloneAdvice = ' The state in a mutation is a proxy: copy a part of it with
  */
 export function runMutation(
   definition: Mutations,
-  on: { state: object; view: View; meter: CallMeter; onBug?: OnBug | undefined; onMissing?: OnMissing | undefined },
+  on: {
+    state: object;
+    view: Store;
+    meter: CallMeter;
+    maxBytes: number;
+    onBug?: OnBug | undefined;
+    onMissing?: OnMissing | undefined;
+  },
   command: unknown,
   stamp: Stamp,
 ): Outcome {
@@ -76,7 +83,7 @@ export function runMutation(
     }
   };
   try {
-    const writes = recordWrites(state, view, mutate, meter, on.onMissing);
+    const writes = recordWrites(state, view, mutate, meter, on.onMissing, { patchBytes: on.maxBytes });
     const resolved = withCopies(writes, state, view, (copy) => countCopy(plainSize(copy), meter));
     return { writes, resolved, heldBytes: meter.keptBytes, events, answer };
   } catch (error) {
@@ -84,6 +91,8 @@ export function runMutation(
       const advice = replyBytes > meter.bytes / 4 ? ` Its reply needs much of that memory. ${replyAdvice}` : '';
       return refused(`${meter.problem} Nothing was changed.${advice}`, { code: 'E_TOO_LARGE' });
     }
+    if (error instanceof LimitError)
+      return refused(`this mutation changed nothing, because ${error.message}`, { code: 'E_TOO_LARGE' });
     thrown ??= fieldsOf(error, Infinity);
     const why = textOf(error).slice(0, maxTextLength) + (thrown['name'] === 'DataCloneError' ? cloneAdvice : '');
     if (isBug(error)) on.onBug?.(command, why);

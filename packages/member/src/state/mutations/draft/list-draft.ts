@@ -1,4 +1,5 @@
 import { absent, fasterScan, type Items, itemsKey } from '../../list-scans.ts';
+import { indexOf, type Sequence } from '../patches/long-list.ts';
 import type { Run } from '../patches/writes.ts';
 import { Draft, draftBehind, draftBytes } from './draft.ts';
 import type { DraftHandler } from './draft-handler.ts';
@@ -24,7 +25,7 @@ const methods: Readonly<Record<string | symbol, unknown>> = {
 
 /** The draft of a list, as a piece table. Each item has a slot: its index in the original, or a higher number if the item is new. */
 export class ListDraft extends Draft<number> implements Items {
-  readonly old: readonly unknown[] = this.call.view.items(this.original as unknown[]);
+  readonly old: Sequence = this.call.view.items(this.original as unknown[]);
   /** Undefined while each item is in the slot of its index, because most lists are only read. */
   #pieces: Run[] | undefined;
   #children: (DraftHandler | undefined)[] | undefined;
@@ -47,7 +48,7 @@ export class ListDraft extends Draft<number> implements Items {
   item(index: number): unknown {
     if (index >= this.size()) return absent;
     const slot = this.#slotAt(index);
-    return this.valueIn(slot, this.old[slot]);
+    return this.valueIn(slot, this.old.at(slot));
   }
 
   /** Replaces `count` items with `length` new items, of which those beyond `items` are holes. */
@@ -113,9 +114,4 @@ export class ListDraft extends Draft<number> implements Items {
     piece[1] = offset;
     return this.#piece + 1;
   }
-}
-
-function indexOf(key: string): number | undefined {
-  const index = Number(key) >>> 0;
-  return String(index) === key ? index : undefined;
 }

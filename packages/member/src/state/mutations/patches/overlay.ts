@@ -1,4 +1,5 @@
-import { directStore, type Key, keysInOrder, type Store, type View } from './store.ts';
+import type { Sequence } from './long-list.ts';
+import { directStore, type Key, keysInOrder, type Store } from './store.ts';
 
 interface Pending {
   value: unknown;
@@ -16,19 +17,21 @@ const maxShortList = 256;
  * however many of these patches the state has taken, provided that the state gets the very objects that the overlay got.
  */
 export class Overlay implements Store {
-  readonly #below: View;
+  readonly #below: Store;
   readonly #objects = new Map<object, Map<Key, Pending>>();
   readonly #lists = new WeakMap<object, { readonly items: unknown[]; writtenBy: number }>();
-  #touched: (readonly [owner: object, key: Key])[] = [];
+  /** How many keys the pending patches add to an object, less those that they delete. */
+  readonly #growth = new Map<object, number>();
+  #touched: (readonly [owner: object, key: Key, growth: number])[] = [];
   #current = 1;
   #applied = 0;
 
-  constructor(below: View = directStore) {
+  constructor(below: Store = directStore) {
     this.#below = below;
   }
 
   get(owner: object, key: Key): unknown {
-    if (Array.isArray(owner)) return this.items(owner)[key as number];
+    if (Array.isArray(owner)) return typeof key === 'number' ? this.items(owner).at(key) : undefined;
     const pending = this.#objects.size === 0 ? undefined : this.#objects.get(owner)?.get(key);
     return pending === undefined ? this.#below.get(owner, key) : pending.value;
   }
@@ -44,7 +47,11 @@ export class Overlay implements Store {
     );
   }
 
-  items(list: readonly unknown[]): readonly unknown[] {
+  countKeys(object: object): number {
+    return this.#below.countKeys(object) + (this.#growth.get(object) ?? 0);
+  }
+
+  items(list: readonly unknown[]): Sequence {
     return this.#lists.get(list)?.items ?? this.#below.items(list);
   }
 
@@ -55,7 +62,9 @@ export class Overlay implements Store {
     if (pending === undefined) this.#objects.set(owner, (pending = new Map()));
     if (isAdded) pending.delete(key);
     pending.set(key, { value, writtenBy: this.#current, addedBy: isAdded ? this.#current : (pending.get(key)?.addedBy ?? 0) });
-    this.#touched.push([owner, key]);
+    const growth = Number(isAdded) - Number(value === undefined);
+    this.#grow(owner, growth);
+    this.#touched.push([owner, key, growth]);
   }
 
   splice(list: unknown[], start: number, count: number, items: readonly unknown[]): void {
@@ -68,8 +77,17 @@ export class Overlay implements Store {
     this.#touched = [];
     return () => {
       this.#applied = number;
-      for (const [owner, key] of touched) this.#forget(owner, key);
+      for (const [owner, key, growth] of touched) {
+        this.#grow(owner, -growth);
+        this.#forget(owner, key);
+      }
     };
+  }
+
+  #grow(owner: object, keys: number): void {
+    const growth = (this.#growth.get(owner) ?? 0) + keys;
+    if (growth === 0) this.#growth.delete(owner);
+    else this.#growth.set(owner, growth);
   }
 
   #forget(owner: object, key: Key): void {
@@ -86,7 +104,7 @@ export class Overlay implements Store {
     let copy = this.#lists.get(list);
     if (copy === undefined) this.#lists.set(list, (copy = { items: this.#below.items(list).slice(), writtenBy: 0 }));
     copy.writtenBy = this.#current;
-    this.#touched.push([list, 0]);
+    this.#touched.push([list, 0, 0]);
     return copy.items;
   }
 }

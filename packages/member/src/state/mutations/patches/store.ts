@@ -1,3 +1,5 @@
+import { type Sequence, sequenceOf, type Splice } from './long-list.ts';
+
 export type Key = string | number;
 export type Properties = Record<Key, unknown>;
 
@@ -5,13 +7,17 @@ export type Properties = Record<Key, unknown>;
 export interface View {
   get(owner: object, key: Key): unknown;
   keys(object: object): readonly string[];
-  items(list: readonly unknown[]): readonly unknown[];
+  items(list: readonly unknown[]): Sequence;
 }
+
+/** How a new version of a long list differs from the old one. The splices go from the back to the front. */
+export type ListChange = readonly [old: Sequence, splices: readonly Splice[]];
 
 /** The only two ways in which a patch changes a tree. */
 export interface Store extends View {
-  /** The value `undefined` deletes a property. */
-  set(owner: object, key: Key, value: unknown): void;
+  countKeys(object: object): number;
+  /** The value `undefined` deletes a property. With `change`, that is all in which the value differs from the old one. */
+  set(owner: object, key: Key, value: unknown, change?: ListChange): void;
   splice(list: unknown[], start: number, count: number, items: readonly unknown[]): void;
 }
 
@@ -22,7 +28,8 @@ const maxArguments = 1000;
 export const directStore: Store = {
   get: (owner, key) => (Object.hasOwn(owner, key) ? (owner as Properties)[key] : undefined),
   keys: (object) => Object.keys(object),
-  items: (list) => list,
+  items: sequenceOf,
+  countKeys: (object) => Object.keys(object).length,
   set(owner, key, value) {
     if (value === undefined) Reflect.deleteProperty(owner, key);
     else (owner as Properties)[key] = value;
@@ -39,6 +46,15 @@ export const directStore: Store = {
 
 export function isContainer(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
+}
+
+/** Turns the long lists in a tree into ordinary arrays, which a command can change. */
+export function restoreArrays(owner: object): void {
+  for (const key of Array.isArray(owner) ? owner.keys() : Object.keys(owner)) {
+    let value = (owner as Properties)[key];
+    if (Array.isArray(value) && sequenceOf(value) !== value) (owner as Properties)[key] = value = sequenceOf(value).slice();
+    if (isContainer(value)) restoreArrays(value);
+  }
 }
 
 /** Returns the keys of an object after `added` were added to `kept`. JavaScript lists integers first, in ascending order. */

@@ -1,5 +1,6 @@
 import { maxDepth } from '../../plain-data.ts';
-import { isContainer, type Key, type Properties, type Store, type View } from './store.ts';
+import { LongList, type Sequence, type Splice } from './long-list.ts';
+import { isContainer, type Key, type ListChange, type Properties, type Store, type View } from './store.ts';
 
 export type Path = readonly Key[];
 /** Consecutive items or keys that stay. */
@@ -18,8 +19,12 @@ export type Write =
   | [kind: 'c', path: Path, from: Path]
   | [kind: 'a', path: Path, parts: Part[]];
 
-/** Each splice may move the whole list, so a list of more parts is built anew. */
+/** A list of more parts is built anew if that is cheaper than a splice for each. */
 const maxSplices = 16;
+/** A splice of a long list costs as much as building a list of so many items. */
+const itemsPerSplice = 64;
+/** A splice that would move more items turns an array into a {@link LongList}. The state itself has no parent, and stays an array. */
+const maxMovedItems = 2048;
 
 /** Replaces each `c` with an `s`. It must be called before any of the writes is applied. */
 export function withCopies(
@@ -40,10 +45,30 @@ export function withCopies(
 export function applyWrites(writes: readonly Write[], root: object, store: Store): void {
   for (const [kind, path, value] of writes) {
     const target = find(root, path, kind === 'a' ? path.length : path.length - 1, store);
-    if (kind !== 'a') store.set(target, path.at(-1) as Key, value);
-    else if (Array.isArray(target)) arrangeList(target, value, store);
-    else arrangeKeys(target, value as Run[], store);
+    if (kind === 'a' && Array.isArray(target)) changeList(root, path, target, splicesOf(store.items(target), value, path), store);
+    else if (kind === 'a') arrangeKeys(target, value as Run[], store);
+    else setIn(root, path, target, value, store);
   }
+}
+
+/** Sets the value at `path`, whose parent is `owner`. */
+function setIn(root: object, path: Path, owner: object, value: unknown, store: Store, change?: ListChange): void {
+  const [key, items] = [path.at(-1) as Key, Array.isArray(owner) ? store.items(owner) : undefined];
+  if (items instanceof LongList) replaceList(root, path.slice(0, -1), [items, [[key as number, 1, [value]]]], store, change);
+  else store.set(owner, key, value, change);
+}
+
+function changeList(root: object, path: Path, list: unknown[], splices: readonly Splice[], store: Store): void {
+  const old = store.items(list);
+  const movesMany = ([start, count, items]: Splice): boolean =>
+    count !== items.length && old.length - start - count > maxMovedItems;
+  if (old instanceof LongList || (path.length > 0 && splices.some(movesMany))) replaceList(root, path, [old, splices], store);
+  else for (const splice of splices) store.splice(list, ...splice);
+}
+
+/** Puts the next version of a long list at `path`. `cause` is the change of an inner long list, if that is why this one changes. */
+function replaceList(root: object, path: Path, change: ListChange, store: Store, cause: ListChange = change): void {
+  setIn(root, path, find(root, path, path.length - 1, store), LongList.spliced(...change), store, cause);
 }
 
 /** Returns a path as a program would write it. Keys may come from clients, and be of any length. */
@@ -67,7 +92,11 @@ function find(root: object, path: Path, length: number, view: View): object {
 function copyOf(value: unknown, depth: number, view: View): unknown {
   if (!isContainer(value)) return value;
   if (depth >= maxDepth) throw new TypeError(`the state would be more than ${maxDepth} levels deep`);
-  if (Array.isArray(value)) return view.items(value).map((item) => copyOf(item, depth + 1, view));
+  if (Array.isArray(value))
+    return view
+      .items(value)
+      .slice()
+      .map((item) => copyOf(item, depth + 1, view));
   const copy: Properties = {};
   for (const key of view.keys(value)) copy[key] = copyOf(view.get(value, key), depth + 1, view);
   return copy;
@@ -88,24 +117,22 @@ function checkRuns(parts: readonly Part[], length: number): void {
     if (part.length === 2 && part[0] + part[1] > length) throw new RangeError('a list or an object has too few members');
 }
 
-function arrangeList(list: unknown[], parts: readonly Part[], store: Store): void {
-  const old = store.items(list);
-  let end = old.length;
-  checkRuns(parts, end);
-  if (parts.length > maxSplices || !isAscending(parts)) {
-    const items = parts.flatMap((part) => (part.length === 1 ? part[0] : old.slice(part[0], part[0] + part[1])));
-    return store.splice(list, 0, end, items);
-  }
-  // From the back, no splice moves what an earlier run names.
-  for (const part of parts.toReversed()) {
-    if (part.length === 1) store.splice(list, end, 0, part[0]);
+/** Returns the splices that arrange a list from parts. They begin at the back, so that none moves what a later one names. */
+function splicesOf(old: Sequence, parts: readonly Part[], path: Path): Splice[] {
+  checkRuns(parts, old.length);
+  const isFew = parts.length <= maxSplices || (path.length > 0 && parts.length * itemsPerSplice < old.length);
+  if (!isFew || !isAscending(parts))
+    return [[0, old.length, parts.flatMap((part) => (part.length === 1 ? part[0] : old.slice(part[0], part[0] + part[1])))]];
+  const splices: Splice[] = [];
+  let [start, items] = [0, [] as unknown[]];
+  for (const part of [...parts, [old.length, 0] as Run]) {
+    if (part.length === 1) items = items.concat(part[0]);
     else {
-      const [from, count] = part;
-      if (from + count < end) store.splice(list, from + count, end - from - count, []);
-      end = from;
+      if (part[0] > start || items.length > 0) splices.push([start, part[0] - start, items]);
+      [start, items] = [part[0] + part[1], []];
     }
   }
-  if (end > 0) store.splice(list, 0, end, []);
+  return splices.toReversed();
 }
 
 function arrangeKeys(object: object, runs: readonly Run[], store: Store): void {

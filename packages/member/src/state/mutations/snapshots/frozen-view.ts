@@ -1,3 +1,4 @@
+import { type Sequence, sequenceOf } from '../patches/long-list.ts';
 import { directStore, type Key, type View } from '../patches/store.ts';
 import { maxNarrowKeys, type WideKeys } from './wide-keys.ts';
 
@@ -13,7 +14,7 @@ export class FrozenView implements View {
   }
 
   get(owner: object, key: Key): unknown {
-    if (Array.isArray(owner)) return this.items(owner)[key as number];
+    if (Array.isArray(owner)) return this.items(owner).at(key as number);
     const old = this.#values.get(owner);
     return old?.has(key) === true ? old.get(key) : directStore.get(owner, key);
   }
@@ -24,8 +25,8 @@ export class FrozenView implements View {
     return keys;
   }
 
-  items(list: readonly unknown[]): readonly unknown[] {
-    return this.#items.get(list) ?? list;
+  items(list: readonly unknown[]): Sequence {
+    return this.#items.get(list) ?? sequenceOf(list);
   }
 
   /** True if the object or list itself has changed, whatever has happened to its values. */

@@ -37,7 +37,8 @@ function roomAfter(value: unknown, view: FrozenView, room: number): number {
   if (view.hasChanged(value)) return -1;
   const keys = Array.isArray(value) ? undefined : view.keys(value);
   const { length } = keys ?? (value as unknown[]);
-  for (let i = 0; i < length && left >= 0; i++) left = roomAfter((value as Properties)[keys?.[i] ?? i], view, left);
+  for (let i = 0; i < length && left >= 0; i++)
+    left = roomAfter((value as Properties)[keys?.[i] ?? i], view, left - (keys?.[i]?.length ?? 0));
   return left;
 }
 

@@ -15,6 +15,7 @@ export class SlicedSnapshots {
 
   readonly store: Store = {
     ...directStore,
+    countKeys: (object) => this.wideKeys.count(object),
     set: (owner, key, value) => {
       for (const view of this.#open.keys()) view.beforeChange(owner, key);
       this.wideKeys.written(owner, key, value);

@@ -18,6 +18,11 @@ export class WideKeys {
     return keys;
   }
 
+  /** Lists a wide object only once. */
+  count(object: object): number {
+    return this.#sets.get(object)?.size ?? this.list(object).length;
+  }
+
   /** Begins to keep the keys of an object that is still empty. */
   track(object: object): void {
     this.#sets.set(object, new Set());
