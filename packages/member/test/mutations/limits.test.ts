@@ -70,9 +70,10 @@ it('the overlay counts the keys of pending patches, however many of them the sta
 });
 
 it('a burst stops exactly at the limit of keys, the leader lists the map at most once, and the advice works', async () => {
+  const initial: { seen: Numbers; parts: Record<number, Numbers> } = { seen: {}, parts: {} };
   const state = defineState({
     name: 'ids',
-    initial: { seen: {} as Numbers, parts: {} as Record<number, Numbers> },
+    initial,
     compareStates: false,
     mutations: {
       fill: (s) => void (s.seen = Object.assign({}, times(maxObjectKeys - 3, 0)) as unknown as Numbers),
