@@ -5,6 +5,7 @@ import { ClientLock, type HeldLock } from './held-lock.ts';
 import { LockClientError } from './lock-client-error.ts';
 import type { QueueTicket, LocalQueues } from './local-queues.ts';
 import { responseTimeoutMs, pathOf, type ResourceKind } from './api-path.ts';
+import type { PacedTimeouts } from './paced-timeouts.ts';
 import type { CallResponse } from './responses.ts';
 import { SharedHold } from './shared-hold.ts';
 import { linked, monotonicMs, sleep, unlessAborted } from './timers.ts';
@@ -17,6 +18,7 @@ export interface AcquireDependencies {
   readonly sessions: SessionManager;
   readonly queues: LocalQueues;
   readonly tasks: TaskSet;
+  readonly timeouts: PacedTimeouts;
 }
 
 /** The parameters of one acquire: which lock, in which mode, and how long to wait. */
@@ -91,17 +93,17 @@ async function requestGrant(
   parts: AcquireDependencies,
   wanted: AcquireRequest,
   ticket: QueueTicket | undefined,
-  { signal, deadlineMs }: CallLimits,
+  limits: CallLimits,
 ): Promise<ClientLock> {
   for (;;) {
     let session: ClientSession;
     try {
-      session = await parts.sessions.get(signal);
+      session = await parts.sessions.get(limits.signal);
     } catch (error) {
       ticket?.leave();
       throw error;
     }
-    const lock = await requestInSession(parts, wanted, { session, ticket, signal, deadlineMs });
+    const lock = await requestInSession(parts, wanted, { session, ticket, signal: limits.signal, limits });
     if (lock !== undefined) return lock;
   }
 }
@@ -110,7 +112,7 @@ interface AttemptContext {
   readonly session: ClientSession;
   readonly ticket: QueueTicket | undefined;
   readonly signal: AbortSignal;
-  readonly deadlineMs: number;
+  readonly limits: CallLimits;
 }
 
 /**
@@ -120,13 +122,13 @@ interface AttemptContext {
 async function requestInSession(
   parts: AcquireDependencies,
   wanted: AcquireRequest,
-  { session, ticket, signal, deadlineMs }: AttemptContext,
+  { session, ticket, signal, limits }: AttemptContext,
 ): Promise<ClientLock | undefined> {
   const request = session.nextRequest();
   const sent: SentRequest = { wanted, session, request, stage: 'unsent' };
   const both = linked([signal, session.signal]);
   try {
-    const token = await poll(parts.caller, sent, { session, ticket, signal: both.signal, deadlineMs });
+    const token = await poll(parts.caller, sent, { session, ticket, signal: both.signal, limits });
     const { caller, sessions } = parts;
     return new ClientLock({
       caller,
@@ -165,10 +167,14 @@ interface SentRequest {
  * The first request does not wait, so its answer shows at once that the member serves. Long polls follow, and after one has failed, the
  * request starts over in the same way.
  */
-async function poll(caller: EndpointCaller, sent: SentRequest, { signal, ticket, deadlineMs }: AttemptContext): Promise<number> {
+async function poll(caller: EndpointCaller, sent: SentRequest, { signal, ticket, limits }: AttemptContext): Promise<number> {
+  const { deadlineMs } = limits;
   const { wanted, session, request } = sent;
   const beganMs = monotonicMs();
-  const onSend = (): void => void (sent.stage = sent.stage === 'unsent' ? 'sent' : sent.stage);
+  const onSend = (): void => {
+    if (sent.stage === 'unsent') sent.stage = 'sent';
+    limits.onSend();
+  };
   const path = pathOf(wanted.kind, wanted.name, wanted.kind === 'elections' ? 'campaign' : 'acquire');
   const wait = wanted.kind === 'elections' ? {} : { wait: !wanted.tryOnly };
   const planOf = (waitMs: number) =>

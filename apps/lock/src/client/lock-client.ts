@@ -15,6 +15,7 @@ import {
   type ObserveOptions,
   type ResolvedOptions,
 } from './options.ts';
+import { PacedTimeouts } from './paced-timeouts.ts';
 import { linked, monotonicMs } from './timers.ts';
 import { SessionManager } from './session-manager.ts';
 import { TaskSet } from './task-set.ts';
@@ -113,6 +114,7 @@ class FetchLockClient implements LockServiceClient {
   private readonly tasks = new TaskSet();
   private readonly sessions: SessionManager;
   private readonly queues = new LocalQueues();
+  private readonly timeouts = new PacedTimeouts();
   private runningTasks = 0;
   private closed: Promise<void> | undefined;
 
@@ -225,7 +227,7 @@ class FetchLockClient implements LockServiceClient {
   }
 
   private get parts(): AcquireDependencies {
-    return { caller: this.caller, sessions: this.sessions, queues: this.queues, tasks: this.tasks };
+    return { caller: this.caller, sessions: this.sessions, queues: this.queues, tasks: this.tasks, timeouts: this.timeouts };
   }
 }
 

@@ -203,6 +203,55 @@ test('under lasting overload, most calls that are sent also succeed', async () =
   expect(granted).toBeGreaterThan(0.8 * 64 * 3);
 });
 
+test('calls with a short timeout get their share beside calls that wait without one', async () => {
+  const proxy = new TestProxy(world);
+  const client = proxy.client({ ttlMs: 60_000 });
+  await client.acquire('x');
+  proxy.rule = () => ({ delayMs: 250 });
+  const patient = Array.from({ length: 160 }, (_, i) => codeOf(client.acquire(`p${i}`)));
+  const calls: Promise<unknown>[] = [];
+  for (let i = 0; i < 40; i++, await pause(50)) calls.push(codeOf(client.acquire(`n${i}`, { timeoutMs: 800 })));
+  expect(new Set(await Promise.all([...calls, ...patient]))).toEqual(new Set(['ok']));
+});
+
+test('a call is not applied unless it was sent, and is not sent if its answer would come too late', async () => {
+  const proxy = new TestProxy(world);
+  const client = proxy.client({ ttlMs: 60_000 });
+  await client.acquire('x');
+  proxy.rule = () => ({ delayMs: 300 });
+  const outcomeOf = (name: string, options: object): Promise<string> =>
+    client.acquire(name, options).then(
+      () => 'ok',
+      ({ code, outcome }: LockClientError) => `${code} ${outcome}`,
+    );
+  const outcomes = await Promise.all(Array.from({ length: 100 }, (_, i) => outcomeOf(`n${i}`, { timeoutMs: 800 })));
+  expect(new Set(outcomes)).toEqual(new Set(['ok', 'E_TIMEOUT not-applied']));
+  expect(proxy.count('acquire')).toBe(1 + outcomes.filter((one) => one === 'ok').length);
+  const signal = AbortSignal.abort();
+  const last = [
+    outcomeOf('y', { timeoutMs: 100 }),
+    outcomeOf('x', { timeoutMs: 100 }),
+    outcomeOf('x', { signal }),
+    outcomeOf('x', {}),
+  ];
+  await Promise.all(last.slice(0, 3));
+  await client.close();
+  expect(await Promise.all(last)).toEqual([
+    'E_TIMEOUT unknown',
+    'E_TIMEOUT not-applied',
+    'E_ABORTED not-applied',
+    'E_CLOSED not-applied',
+  ]);
+});
+
+test('hundreds of timeouts that are due together leave turns of the event loop between them', async () => {
+  const client = world.client();
+  await client.acquire('x');
+  const tookMs = await Promise.all(Array.from({ length: 400 }, () => timed(codeOf(client.acquire('x', { timeoutMs: 100 })))));
+  expect(tookMs.filter((ms) => ms === 100)).toHaveLength(128);
+  expect(Math.max(...tookMs)).toBeLessThanOrEqual(110);
+});
+
 test('a request keeps its connection for a while after its caller has given up, but not after `close`', async () => {
   const signals: AbortSignal[] = [];
   const client = world.client({
