@@ -50,6 +50,11 @@ export const patchEnvelopeVersion = 2;
  * that reply under the command's number, and the state machine sees nothing.
  */
 export const fillerEnvelopeVersion = 3;
+/**
+ * The leader adds this bit to the version of a `sessionCommand`, which gives the versions 5 to 7. A full table of sessions then makes room for
+ * the reply by dropping other replies, and without the bit by ending sessions.
+ */
+export const keepsSessionsBit = 4;
 
 const plainBytes = 40;
 const sessionBytes = 64;
@@ -219,6 +224,7 @@ export class EnvelopeReader {
   kind: EnvelopeKind = envelopeKinds.command;
   isPatch = false;
   isFiller = false;
+  keepsSessions = false;
   incarnation = 0;
   origin = 0;
   sequence = 0;
@@ -247,8 +253,10 @@ export class EnvelopeReader {
     this.end = end;
     const { view } = this.chunk;
     const at = this.chunk.offset + start;
-    const version = view.getUint8(at);
+    const written = view.getUint8(at);
     const kind = view.getUint8(at + 1);
+    this.keepsSessions = kind === envelopeKinds.sessionCommand && written > keepsSessionsBit;
+    const version = this.keepsSessions ? written - keepsSessionsBit : written;
     const principalBytes = view.getUint16(at + 2, true);
     this.incarnation = view.getUint32(at + 4, true);
     this.origin = view.getFloat64(at + 8, true);

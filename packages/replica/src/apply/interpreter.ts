@@ -158,7 +158,7 @@ export class Interpreter {
   finish(reply: Uint8Array): void {
     const { reader } = this;
     if (reader.kind === envelopeKinds.sessionCommand)
-      this.sessions.store(reader.session, reader.sessionSequence, this.storedReply?.(reply) ?? reply);
+      this.sessions.store(reader.session, reader.sessionSequence, this.storedReply?.(reply) ?? reply, reader.keepsSessions);
     else if (hasId(reader.kind)) this.commandIds.add(reader.id(), this.clusterMs, reply);
   }
 
@@ -188,7 +188,7 @@ export class Interpreter {
     this.sessions.trim(session, lowestUnanswered);
     if (!this.reader.isFiller) return 'run';
     // From here on a filler is like the repetition of a command that has failed. The copy lets go of the entry's buffer.
-    this.sessions.store(session, sessionSequence, this.reader.command().slice());
+    this.sessions.store(session, sessionSequence, this.reader.command().slice(), this.reader.keepsSessions);
     return 'duplicate';
   }
 

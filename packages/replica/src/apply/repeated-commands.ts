@@ -24,9 +24,9 @@ export function replyToRepeat(
     // This attempt is never applied, but an earlier attempt that is still in flight may be applied after the missing commands.
     return member.error('E_OUT_OF_SEQUENCE', text, hasEarlierAttempt ? 'unknown' : 'not-applied');
   }
-  // An earlier attempt may have been applied before the session or the stored reply was evicted, so the outcome is unknown.
+  // An earlier attempt may have been applied before the session was evicted. The client knows of those that it has sent to other members.
   const text = `session ${session} has expired or no longer stores the reply to command ${sessionSequence}. Open a new session.`;
-  return member.error('E_SESSION_EXPIRED', text, 'unknown');
+  return member.error('E_SESSION_EXPIRED', text, verdict === 'stale' || hasEarlierAttempt ? 'unknown' : 'not-applied');
 }
 
 function replyToUsedId(member: Reporter, { reader, commandIds, clusterMs }: Interpreter): Uint8Array | ConsensusError {

@@ -8,8 +8,10 @@ export const sessionLimits = {
   sessions: 16_384,
   /** The maximum size of one session's stored results. Beyond it, the oldest results are evicted. */
   resultBytes: 1_048_576,
-  /** The maximum size of all stored results. Beyond it, the least recently used session is evicted. */
+  /** The maximum size of all stored results. Beyond it, the results of the least recently used sessions are evicted. */
   totalBytes: 16_777_216,
+  /** No other session's result evicts this much of a session's newest results. All sessions together keep half of the total. */
+  keptBytes: 512,
   /** A session expires after it has been idle for this long, in cluster time. */
   idleMs: 3_600_000,
   /** The number of bytes that each stored result is charged in addition to its length. */
@@ -97,8 +99,8 @@ export class SessionTable {
     return this.sessions.get(id)?.results.get(sequence);
   }
 
-  /** Stores the result of a fresh command. */
-  store(id: number, sequence: number, result: Uint8Array): void {
+  /** Stores the result of a fresh command. `keepsSessions` is false for the entries of a leader that ends whole sessions to make room. */
+  store(id: number, sequence: number, result: Uint8Array, keepsSessions: boolean): void {
     const session = this.sessions.get(id);
     invariant(session !== undefined, 'a result can be stored only in an open session');
     invariant(sequence === session.last + 1, 'the commands of a session must be applied in sequence');
@@ -106,6 +108,7 @@ export class SessionTable {
     session.results.set(sequence, result);
     this.grow(session, result.length + sessionLimits.overheadBytes);
     while (session.bytes > sessionLimits.resultBytes && session.results.size > 1) this.forgetFirst(session);
+    if (keepsSessions && this.bytes > sessionLimits.totalBytes) this.evictResults(session);
     while (this.bytes > sessionLimits.totalBytes && this.sessions.size > 1) this.dropOldest();
   }
 
@@ -145,6 +148,18 @@ export class SessionTable {
     invariant(result !== undefined, 'the stored results of a session must be consecutive');
     session.results.delete(sequence);
     this.grow(session, -(result.length + sessionLimits.overheadBytes));
+  }
+
+  /** Frees a quarter of the table if it can, so that few commands pay for a walk through all sessions. */
+  private evictResults(current: Session): void {
+    const { totalBytes, keptBytes } = sessionLimits;
+    // Such a result might not fit beside what the others keep.
+    if (current.bytes > totalBytes / 2) this.forgetFirst(current);
+    for (const session of this.sessions.values()) {
+      if (this.bytes <= 0.75 * totalBytes || session === current) break;
+      while (session.bytes > keptBytes) this.forgetFirst(session);
+    }
+    invariant(this.bytes <= totalBytes, 'evicting results must make enough room');
   }
 
   private dropIdle(clusterMs: number): void {

@@ -76,6 +76,8 @@ const table = {
     ofAll: 'the retention of ids',
     isActive: (state: FeatureState): boolean => state.commandIds.retentionMs > 0,
   },
+  // Until every member has this, a full table of sessions ends the oldest ones, instead of dropping their replies.
+  keptSessions: { bit: 19 },
   fragments: { bit: fragmentsBit as number },
 } as const;
 

@@ -7,6 +7,7 @@ import {
   envelopeVersion,
   fillerEnvelopeVersion,
   hasId,
+  keepsSessionsBit,
   ownEntry,
   patchEnvelopeVersion,
 } from '../apply/envelope.ts';
@@ -41,6 +42,8 @@ export class Staging<M> {
   private readonly ids: IdGate<M>;
   private stamper = new EnvelopeStamper();
   private nextId = 1;
+  /** The version for session commands, which is chosen once for each batch. */
+  private sessionVersion: number | undefined;
 
   constructor(parts: StagingParts<M>) {
     this.parts = parts;
@@ -57,6 +60,7 @@ export class Staging<M> {
   }
 
   stampAt(now: number): Times {
+    this.sessionVersion = undefined;
     return { clusterMs: this.parts.clock.stamp(now), wallMs: this.parts.member.options.host.wallMs() };
   }
 
@@ -71,6 +75,8 @@ export class Staging<M> {
     const feature = featureOfEntry[kind];
     const obstacle = feature && features.entryObstacle(feature);
     if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
+    if (kind === envelopeKinds.sessionCommand)
+      chunk[start] = this.sessionVersion ??= envelopeVersion | (features.entryObstacle('keptSessions') ? 0 : keepsSessionsBit);
     if (!hasId(kind)) return this.addAdmitted(chunk, start, length, stamp, flags);
     const given = chunk.subarray(start, start + length);
     const entry = this.ids.admit(given);
@@ -121,7 +127,7 @@ export class Staging<M> {
     this.parts.member.memory.proposed(contents.length);
     slab.reserve(head.length + contents.length);
     slab.chunk.set(head, slab.start);
-    slab.chunk[slab.start] = version;
+    slab.chunk[slab.start] = version | ((head[0] as number) & keepsSessionsBit);
     slab.chunk.set(contents, slab.start + head.length);
     this.builder.add(slab.chunk, slab.start, head.length + contents.length);
   }

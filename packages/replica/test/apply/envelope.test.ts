@@ -5,6 +5,7 @@ import {
   envelopeBytes,
   envelopeKinds,
   EnvelopeReader,
+  ownEntry,
   EnvelopeStamper,
   hasId,
   principalOf,
@@ -74,6 +75,18 @@ describe('the envelope of a command', () => {
     expect([reader.read(bytes), reader.retentionMs]).toEqual(['ok', 600_000]);
     setRetention(bytes, -1);
     expect(reader.read(bytes)).toBe('malformed');
+  });
+
+  test('says in the versions 5 to 7 of a session command that sessions are kept', () => {
+    const reader = new EnvelopeReader();
+    const bytes = ownEntry({ kind: 2, origin: 1, incarnation: 1, sequence: 1, number: 0 }, new Uint8Array(0));
+    const meanings = [1, 2, 3, 4, 5, 6, 7, 8].map((version) => {
+      bytes[0] = version;
+      return reader.read(bytes) === 'ok' ? [reader.isPatch, reader.isFiller, reader.keepsSessions].map(Number).join('') : 'newer';
+    });
+    expect(meanings).toEqual(['000', '100', '010', 'newer', '001', '101', '011', 'newer']);
+    bytes.set([5, 1]);
+    expect(reader.read(bytes)).toBe('version');
   });
 
   test('of a later version or an unknown kind is told apart from a malformed one', () => {

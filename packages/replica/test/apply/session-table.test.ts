@@ -11,7 +11,7 @@ describe('the table of sessions', () => {
     const table = new SessionTable();
     table.open(5, 0);
     expect(table.check(5, 1, 1)).toBe('fresh');
-    table.store(5, 1, bytes(3));
+    table.store(5, 1, bytes(3), true);
     expect(table.check(5, 1, 2)).toBe('duplicate');
     expect(table.result(5, 1)).toEqual(bytes(3));
     expect(table.check(5, 3, 2)).toBe('ahead');
@@ -51,17 +51,49 @@ describe('the table of sessions', () => {
   test('keeps no more bytes of results than it may, per session and together', () => {
     const table = new SessionTable();
     table.open(1, 0);
-    for (let i = 1; i <= 5; i++) table.store(1, i, bytes(300_000));
+    for (let i = 1; i <= 5; i++) table.store(1, i, bytes(300_000), true);
     expect(table.check(1, 1, 0)).toBe('stale');
     expect(table.check(1, 5, 0)).toBe('duplicate');
     for (let id = 2; id < 40; id++) {
       table.open(id, 0);
-      table.store(id, 1, bytes(900_000));
+      table.store(id, 1, bytes(900_000), true);
     }
     let kept = 0;
     for (const session of table.list()) kept += session.bytes;
     expect(kept).toBeLessThanOrEqual(sessionLimits.totalBytes);
     expect(table.check(39, 1, 0)).toBe('duplicate');
+  });
+
+  const { totalBytes, overheadBytes, keptBytes } = sessionLimits;
+
+  /** Returns what becomes of a repetition in each session, after each has stored one result that counts with the given size. */
+  function afterResults(sizes: readonly number[], keepsSessions = true): readonly string[] {
+    const table = new SessionTable();
+    for (const [i, size] of sizes.entries()) {
+      table.open(i + 1, 0);
+      table.store(i + 1, 1, bytes(size - overheadBytes), keepsSessions);
+    }
+    return sizes.map((_, i) => table.check(i + 1, 1, 0));
+  }
+
+  test('makes room by dropping the oldest large results, and in entries of earlier releases by ending sessions', () => {
+    const quarter = totalBytes / 4;
+    const full = [keptBytes, keptBytes + 1, quarter - 2 * keptBytes - 1, quarter, quarter];
+    expect(new Set(afterResults([...full, quarter]))).toEqual(new Set(['duplicate']));
+    expect(afterResults([...full, quarter + 1])).toEqual(['duplicate', 'stale', 'stale', 'stale', 'duplicate', 'duplicate']);
+    expect(afterResults([...full, quarter + 1], false).join()).toBe(`expired${',duplicate'.repeat(5)}`);
+  });
+
+  test('keeps the small results of all sessions beside a result of any size', () => {
+    const small = Array.from({ length: sessionLimits.sessions - 2 }, () => keptBytes);
+    for (const [size, expected] of [
+      [totalBytes / 2, ['stale', 'duplicate']],
+      [totalBytes / 2 + 1, ['duplicate', 'stale']],
+      [2 * totalBytes, ['duplicate', 'stale']],
+    ] as const) {
+      const checks = afterResults([...small, 4 * keptBytes, size]);
+      expect([new Set(checks.slice(0, -2)), checks.slice(-2)]).toEqual([new Set(['duplicate']), expected]);
+    }
   });
 
   test('is the same after a snapshot, whatever happened and however the bytes arrive', async () => {
@@ -77,7 +109,7 @@ describe('the table of sessions', () => {
           const sequence = (last.get(id) ?? 0) + 1;
           expect(table.check(id, sequence, 100 + n)).toBe('fresh');
           table.trim(id, sequence - 2);
-          table.store(id, sequence, bytes(size));
+          table.store(id, sequence, bytes(size), true);
           last.set(id, sequence);
         });
         const tenure = script.length % 2 === 0 ? 0 : 2 ** 40;

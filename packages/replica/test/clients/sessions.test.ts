@@ -54,7 +54,8 @@ describe.each(kinds)('native clients over %s', (_name, kind) => {
     const cluster = new Cluster(kind).start();
     const client = new ManualClient(cluster, cluster.elected().id);
     client.commands(1, ['append log a'], 77);
-    expect(client.next(1)).toEqual([{ number: 1, code: sessionExpired, text: '' }]);
+    // This attempt has had no effect, and only the client knows of others.
+    expect(client.next(1)).toEqual([{ number: 1, code: sessionExpired - 128, text: '' }]);
     expect(cluster.elected().machine.applied).toEqual([]);
   });
 

@@ -3,8 +3,8 @@ import { until } from '../../harness/until.mjs';
 import { countInJournal } from './stored-files.mjs';
 import { must } from './write-steps.mjs';
 
-/** What the leader logs for a client's late call: a filler in envelope 3, or a patch with the refusal. */
-const droppedCall = { commands: [3, 2, 0, 0, 1, 0, 0, 0], mutations: 'E_TIMEOUT' };
+/** What the leader logs for a client's late call: a filler in envelope 7, or a patch with the refusal. */
+const droppedCall = { commands: [7, 2, 0, 0, 1, 0, 0, 0], mutations: 'E_TIMEOUT' };
 
 /** The beginning of the hash in format 2 of the hard state's line. */
 const storedHash = '"checked":{"expected"';
