@@ -5,13 +5,12 @@ import { Deque } from './deque.ts';
 import { FullWindow, staleReason } from './full-window.ts';
 import { isUnsent, outcomeNow } from './operation.ts';
 import type { Operation, Reason } from './operation.ts';
+import { runBytes } from './request-size.ts';
 import type { CallbackQueue } from './callback-queue.ts';
 
 // How often the lowest outstanding command may fail with `E_OUT_OF_SEQUENCE` before the client abandons the session. A correct
 // member never reports a gap before that command.
 const maxGapReports = 3;
-/** A frame ends at this size, so that on a slow link the first commands of a burst are replicated while the others still travel. */
-const runBytes = 65_536;
 
 /** Commands with consecutive numbers, to be sent in one frame. */
 export interface CommandRun {
@@ -107,6 +106,7 @@ export class CommandWindow {
   }
 
   add(operation: Operation): void {
+    this.#full.arrived(operation);
     this.#queue.pushBack(operation);
     this.#pendingBytes += operation.body.length;
   }
@@ -149,7 +149,8 @@ export class CommandWindow {
       if (operations.length === 0) first = this.#base + position;
       operation.outstanding = true;
       operations.push(operation);
-      bytes += operation.body.length;
+      // A member also limits the number of requests in a frame.
+      bytes += Math.max(operation.body.length, 1);
       if (bytes >= runBytes) close();
     }
     close();
@@ -197,6 +198,8 @@ export class CommandWindow {
 
   /** Fails the calls of all commands for which `due` returns true. Numbers that may have been applied stay in the window. */
   giveUp(due: (operation: Operation) => boolean, reason: (operation: Operation) => Reason): void {
+    // Commands that were held back behind a refused one return to the queue.
+    this.#shrink();
     for (let position = 0; position < this.#window.length; position++) {
       const operation = this.#window.get(position);
       if (operation.done === undefined || !due(operation)) continue;
@@ -211,6 +214,15 @@ export class CommandWindow {
       return false;
     });
     this.#settle();
+  }
+
+  /** Ends the numbered commands that a new link's member cannot take, as if it had refused them. Queued ones are left to `giveUp`. */
+  refuse(refusal: (operation: Operation) => Reason | undefined): void {
+    for (let position = 0; position < this.#window.length; position++) {
+      const operation = this.#window.get(position);
+      const reason = operation.state === 'open' ? refusal(operation) : undefined;
+      if (reason !== undefined) this.#end(operation, reason);
+    }
   }
 
   /** Visits every operation, numbered or queued. */

@@ -62,6 +62,7 @@ export class Connection {
   takesLogins = false;
   /** True if the member accepts commands with ids. */
   takesIds = false;
+  requestLimits: Hello['requestLimits'];
   /** The number of dials since the last successful link. */
   attempts = 0;
   /**
@@ -280,6 +281,7 @@ export class Connection {
     this.#cluster.met(hello);
     this.takesLogins = hello.takesLogins === true;
     this.takesIds = hello.takesClientIds === true;
+    this.requestLimits = hello.requestLimits;
     this.#takesFragments = ((hello.features?.own ?? 0) & (1 << fragmentsBit)) !== 0;
     this.#endpoints.met(this.#position, hello.member);
     return { peer: this.#position + 1, kind: 'member', incarnation: hello.incarnation };

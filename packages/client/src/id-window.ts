@@ -38,6 +38,7 @@ export class IdWindow {
   }
 
   add(operation: Operation): void {
+    this.#full.arrived(operation);
     this.#open.add(operation);
     this.pendingBytes += operation.body.length;
   }
@@ -88,10 +89,10 @@ export class IdWindow {
   }
 
   /** Fails all commands for which `due` returns true. Those in flight keep counting, so that a silent member is noticed. */
-  giveUp(due: (operation: Operation) => boolean, reason: () => Reason): void {
+  giveUp(due: (operation: Operation) => boolean, reason: (operation: Operation) => Reason): void {
     for (const operation of this.#open) {
       if (!due(operation)) continue;
-      this.#callbacks.fail(operation, reason(), outcomeNow(operation));
+      this.#callbacks.fail(operation, reason(operation), outcomeNow(operation));
       this.#drop(operation);
     }
   }

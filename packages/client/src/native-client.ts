@@ -12,6 +12,7 @@ import type { ResolvedClientOptions } from './options.ts';
 import { QueryWindow } from './query-window.ts';
 import type { ClientStatus } from './client-status.ts';
 import { fatalReason, reasonOf } from './reasons.ts';
+import { sizeRefusal } from './request-size.ts';
 import { bodiesOf, commandsMessage, queriesMessage } from './requests.ts';
 import { firstIdNumber, IdWindow, takesNoIds } from './id-window.ts';
 
@@ -148,9 +149,12 @@ export class NativeClient {
     return this.#commands.pending + this.#ids.pending + this.#queries.pending;
   }
 
-  #refusal({ body }: Operation): Reason | undefined {
+  #refusal(operation: Operation): Reason | undefined {
+    const { body } = operation;
     if (this.#closed) return reasonOf('E_STOPPED', 'the client is closed. Create another one.');
     if (this.#fatal !== undefined) return this.#fatal;
+    const tooLarge = this.#connection.isUp ? sizeRefusal(operation, this.#connection.requestLimits) : undefined;
+    if (tooLarge !== undefined) return tooLarge;
     const { maxPending, maxPendingBytes } = this.#options;
     if (body.length > maxPendingBytes) {
       const text = `the command has ${body.length} bytes, but the limit is ${maxPendingBytes}. Send less, or raise maxPendingBytes.`;
@@ -239,6 +243,13 @@ export class NativeClient {
     this.#commandProgress.began();
     this.#queryProgress.began();
     this.#scheduleFlush();
+    // These calls began without a link, or on one to a member with other limits.
+    const tooLarge = (operation: Operation): Reason | undefined => sizeRefusal(operation, this.#connection.requestLimits);
+    this.#commands.refuse(tooLarge);
+    this.#giveUpWhere(
+      (operation) => tooLarge(operation) !== undefined,
+      (operation) => tooLarge(operation) as Reason,
+    );
   }
 
   #down(reason: string): void {
@@ -403,7 +414,7 @@ export class NativeClient {
     return reasonOf('E_UNAVAILABLE', text);
   }
 
-  #giveUpWhere(due: (operation: Operation) => boolean, reason: () => Reason): void {
+  #giveUpWhere(due: (operation: Operation) => boolean, reason: (operation: Operation) => Reason): void {
     // The operations behind a barrier may be sent once it has failed.
     if (this.#queries.barrier !== undefined) this.#scheduleFlush();
     this.#commands.giveUp(due, reason);

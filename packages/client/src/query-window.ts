@@ -6,6 +6,7 @@ import { Deque } from './deque.ts';
 import { FullWindow, staleReason } from './full-window.ts';
 import type { Operation, Reason } from './operation.ts';
 import type { CallbackQueue } from './callback-queue.ts';
+import { runBytes } from './request-size.ts';
 import { SessionFloor } from './session-floor.ts';
 
 /** Reads of one consistency with consecutive numbers, to be sent in one frame. */
@@ -60,6 +61,7 @@ export class QueryWindow {
   add(operation: Operation): void {
     if (operation.isBarrier) this.#barriers.push(operation);
     this.#wantsReports ||= operation.consistency === 'session' || operation.onServed !== undefined;
+    this.#full.arrived(operation);
     this.#queue.pushBack(operation);
     this.#pendingBytes += operation.body.length;
   }
@@ -68,6 +70,7 @@ export class QueryWindow {
   take(nowMs: number): readonly QueryRun[] {
     const runs: QueryRun[] = [];
     let operations: Operation[] = [];
+    let bytes = 0;
     while (this.#queue.length > 0 && this.#sent.size < this.#limits.count && this.barrier?.outstanding !== true) {
       const operation = this.#queue.get(0);
       if (this.#sentBytes + operation.body.length > this.#limits.bytes && this.#sent.size > 0) break;
@@ -79,13 +82,14 @@ export class QueryWindow {
       }
       const { consistency } = operation;
       if (consistency === undefined) break;
-      if (operations.length === 0 || operations[0]?.consistency !== consistency || operations[0].after !== operation.after) {
-        operations = [];
+      if (bytes >= runBytes || operations[0]?.consistency !== consistency || operations[0].after !== operation.after) {
+        [operations, bytes] = [[], 0];
         runs.push(this.#runOf(operation, operations));
       }
       this.#queue.popFront();
       operation.outstanding = true;
       operations.push(operation);
+      bytes += Math.max(operation.body.length, 1);
       this.#sent.set(this.#next++, operation);
       this.#sentBytes += operation.body.length;
     }

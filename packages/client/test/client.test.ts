@@ -189,6 +189,27 @@ describe('refusals', () => {
     expect(sent).toHaveLength(2);
   });
 
+  test('a command that times out behind a refused number was never sent, and is not applied', () => {
+    const { host, members, send } = scenario();
+    at(members, 0).verdict = (body) =>
+      body === 'huge' ? { do: 'refuse', code: 'E_TOO_LARGE' } : { do: 'swallow', applies: false };
+    const [, sent] = [send('huge'), send('b', 200)];
+    host.run(20);
+    const unsent = send('c', 100);
+    host.run(300);
+    expect([sent.outcome, unsent.outcome]).toEqual(['unknown', 'not-applied']);
+  });
+
+  test('a member that states no limits gets no request above 16 MiB', () => {
+    const { host, send } = scenario();
+    const [over, next] = [send('x'.repeat(2 ** 24 + 1)), send('a')];
+    host.run(100);
+    expect(over).toMatchObject({ code: 'E_TOO_LARGE', outcome: 'not-applied', text: expect.stringContaining('upgrade') });
+    const fits = send('x'.repeat(2 ** 24));
+    host.run(100);
+    expect([next.result, fits.told, fits.code]).toEqual(['#1 a', 1, undefined]);
+  });
+
   test('an unknown outcome is resolved by sending the same sequence again', () => {
     const { host, members, cluster, send } = scenario();
     const verdicts = [

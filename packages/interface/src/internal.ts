@@ -14,6 +14,7 @@ export { firstScrubDelayMs } from './storage/first-scrub.ts';
 export { checkCommandId, isCommandId, maxIdBytes } from './validation/command-id.ts';
 export { PacedTransport } from './pacing/paced-transport.ts';
 export { saturationText } from './pacing/saturation.ts';
+export { ShortTimeout } from './pacing/short-timeout.ts';
 export { TransferSize } from './pacing/transfer-size.ts';
 export { fragmentsBit, pacedClientVersion } from './pacing/format.ts';
 export { heldFileAdvice, heldFilePauseMs, HeldFileRetries, mayBeHeld } from './storage/held-files.ts';

@@ -72,6 +72,8 @@ export interface Hello {
   readonly takesLogins?: boolean;
   /** True if the sender understands the `id` of {@link ClientCommands}. Only clients are told. */
   readonly takesClientIds?: boolean;
+  /** The sizes of the largest command and read that the sender takes. Only clients are told, and not by Preview 8 or earlier. */
+  readonly requestLimits?: { readonly commandBytes: number; readonly readBytes: number };
   /**
    * Set by a client that asks to be added as the member which `presence`, `protocol` and `machine` describe. `token` is its
    * cluster token. The reply is a configuration that includes it, or a `change-refused` message. With `repair` it asks instead to replace

@@ -103,13 +103,10 @@ export class PollServer implements PollHandler {
     const batches: string[] = [];
     let index = after;
     // A character of JSON takes up to three bytes, and a larger page must still fit into a response.
-    const maxBytes = Math.min(wanted, clientBytes / 3);
+    const fits = (bytes: number, more: number): boolean =>
+      bytes + more <= Math.min(bytes < pageBytes ? Infinity : wanted, clientBytes / 3);
     let batch = changes.log.after(index);
-    for (
-      let bytes = 0;
-      batch !== undefined && (bytes < pageBytes || bytes + batch.bytes <= maxBytes);
-      batch = changes.log.after(index)
-    ) {
+    for (let bytes = 0; batch !== undefined && (bytes === 0 || fits(bytes, batch.bytes)); batch = changes.log.after(index)) {
       index = batch.index;
       bytes += batch.bytes;
       batches.push(`[${index},[${batch.events.map((event) => (event as PlainEvent).json).join()}]]`);

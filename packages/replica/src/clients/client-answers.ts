@@ -122,7 +122,8 @@ export class Answers implements ReplySink {
     this.open.delete(number);
     if (!this.link.up) return;
     const problem = error ?? this.tooLarge(result);
-    const bytes = problem === undefined ? (result ?? nothing) : wireText(problem, explains, this.link.maxBytes);
+    const bytes =
+      problem === undefined ? (result ?? nothing) : wireText(problem, explains || error === undefined, this.link.maxBytes);
     this.numbers.push(number);
     this.codes.push(problem === undefined ? 0 : wireCode(problem));
     this.lengths.push(bytes.length);
@@ -145,7 +146,8 @@ export class Answers implements ReplySink {
   private tooLarge(result: Uint8Array = nothing): ConsensusError | undefined {
     const { maxBytes } = this.link;
     if (result.length <= maxBytes) return undefined;
-    const text = `the response has ${result.length} bytes, but the limit is ${maxBytes}. Request less at a time.`;
+    const advice = this.of === 'commands' ? 'The command was applied: read its result in parts' : 'Request less at a time';
+    const text = `the response has ${result.length} bytes, but the limit is ${maxBytes}. ${advice}.`;
     return new ConsensusError('E_TOO_LARGE', text, this.of === 'commands' ? 'unknown' : 'not-applied');
   }
 

@@ -119,7 +119,9 @@ export class NativeClientServer<M> {
 
   handlers(receive: (link: LinkId, frame: Uint8Array) => void): TransportHandlers {
     const { member } = this;
-    const currentHello = (): Uint8Array => this.admission.hello(false, this.takesIds);
+    const { commandBytes, clientBytes } = member.options.limits;
+    const requestLimits = { commandBytes: Math.min(commandBytes, clientBytes), readBytes: clientBytes };
+    const currentHello = (): Uint8Array => this.admission.hello(false, { takesClientIds: this.takesIds, requestLimits });
     return {
       // The members may agree on their history after the transport has started.
       get hello() {

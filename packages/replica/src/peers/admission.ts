@@ -119,7 +119,7 @@ export class PeerAdmission<M> {
   }
 
   /** Encodes this member's hello. `keepsLives` announces that it runs the incarnation handshake before it uses a link. */
-  hello(keepsLives: boolean, takesClientIds = false): Uint8Array {
+  hello(keepsLives: boolean, forClients?: Pick<Hello, 'takesClientIds' | 'requestLimits'>): Uint8Array {
     const { options, identity, memory } = this.member;
     const hello: Hello = {
       kind: 'hello',
@@ -132,7 +132,7 @@ export class PeerAdmission<M> {
       minVersion: wireVersion,
       maxVersion: wireVersion,
       keepsLives,
-      ...(takesClientIds && { takesClientIds }),
+      ...forClients,
       ...(options.clientGuard !== undefined && { takesLogins: true }),
       ...(memory.announcedLimit && { memoryLimit: memory.announcedLimit }),
       ...(this.quorums.own && { quorumSizes: this.quorums.own }),
