@@ -1,5 +1,6 @@
 import { at } from '@quorate/interface';
 import type { ConsensusErrorCode, LinkId } from '@quorate/interface';
+import { ShortTimeout } from '@quorate/interface/internal';
 import { envelopeBytes, envelopeKinds, isLeaderOnly, principalOf, withoutRetention, writeEnvelope } from '../apply/envelope.ts';
 import type { Ending, Uses } from '../components.ts';
 import { featureOfEntry } from '../features/feature-table.ts';
@@ -35,6 +36,7 @@ export class Proposals<M> {
   readonly refusals: Refusals<M>;
   readonly inDoubt: InDoubtCommands<M>;
   private readonly parts: ProposalParts<M>;
+  private readonly short = new ShortTimeout();
   private batch = new SequenceList();
   /** After a refusal, no command is passed to the leader before this time, unless the leader changes. */
   private holdUntilMs = 0;
@@ -88,11 +90,14 @@ export class Proposals<M> {
     });
     slab.chunk.set(command, start + headBytes);
     const wantedUntilMs = urgent || isReserved ? Number.POSITIVE_INFINITY : submission.deadlineMs - (submission.slackMs ?? 0);
+    if (backlog.exists) backlog.lateness.arrived(this.short, wantedUntilMs - member.now(), member.now());
     this.waiters.add({
       receiver: submission.receiver,
       token: submission.token,
       deadlineMs: submission.deadlineMs,
-      wantedUntilMs: backlog.exists ? backlog.lateness.dueMs(wantedUntilMs, member.now(), this.waiters.next) : wantedUntilMs,
+      wantedUntilMs: backlog.exists
+        ? backlog.lateness.dueMs(this.short, wantedUntilMs, member.now(), this.waiters.next)
+        : wantedUntilMs,
       flags,
       chunk: slab.chunk,
       start,

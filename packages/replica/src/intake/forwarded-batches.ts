@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import type { ConsensusError, ConsensusErrorCode, Forward, LinkId } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { ShortTimeout, textOf } from '@quorate/interface/internal';
 import { needsNumber } from '../apply/envelope.ts';
 import { timeoutAt } from '../commands/forwarded-timeouts.ts';
 import type { FailedPrepare } from '../commands/forwarding.ts';
@@ -42,6 +42,7 @@ export class ForwardedBatches<M> {
   /** Batches that may overtake have a queue of their own, so that the others cannot take their room. */
   private readonly overtaking: Queue = { frames: [], bytes: 0 };
   private readonly others: Queue = { frames: [], bytes: 0 };
+  private readonly short = new ShortTimeout();
   /** True if the last slice has ended with a batch that overtook others. Those others then get the next one. */
   private hasOvertaken = false;
   /** True while the rest of a batch waits for something that may end without a turn. */
@@ -65,6 +66,8 @@ export class ForwardedBatches<M> {
     else {
       queue.frames.push(frame);
       queue.bytes += raw.length;
+      for (let i = 0; i < message.lengths.length; i++)
+        parts.backlog.lateness.arrived(this.short, timeoutAt(message, i), arrivedMs);
     }
   }
 
@@ -147,7 +150,10 @@ export class ForwardedBatches<M> {
   /** True if the next command of a batch would not be answered in time. */
   private isLate({ message, count, arrivedMs }: ForwardedFrame, now: number): boolean {
     const { lateness } = this.parts.backlog;
-    return lateness.isLate(lateness.dueMs(arrivedMs + timeoutAt(message, count), arrivedMs, message.token + count), now);
+    return lateness.isLate(
+      lateness.dueMs(this.short, arrivedMs + timeoutAt(message, count), arrivedMs, message.token + count),
+      now,
+    );
   }
 
   /** Drops the oldest commands without waiting for a time slice, so that their callers learn the outcome before they give up. */

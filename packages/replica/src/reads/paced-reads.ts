@@ -1,4 +1,5 @@
 import type { ConsensusError, ReadReport } from '@quorate/interface';
+import { ShortTimeout } from '@quorate/interface/internal';
 import type { Member } from '../member.ts';
 import { Lateness } from '../user-code/lateness.ts';
 import type { Claim } from '../user-code/time-budget.ts';
@@ -36,6 +37,7 @@ export class PacedReads<M, R extends Read> {
   private readonly machine: PacedMachine;
   private readonly claim: Claim;
   private readonly lateness: Lateness;
+  private readonly short = new ShortTimeout();
   private readonly waiting: Record<'query' | 'state', Ready<R>[]> = { query: [], state: [] };
   /** The number of reads that have had to wait. */
   private queued = 0;
@@ -85,7 +87,9 @@ export class PacedReads<M, R extends Read> {
       return reader.fail(read, member.error('E_OVERLOADED', text, 'not-applied'));
     }
     const wantedUntilMs = read.urgent === true ? Number.POSITIVE_INFINITY : read.deadlineMs - (read.slackMs ?? 0);
-    waiting.push([read, method, this.lateness.dueMs(wantedUntilMs, member.now(), ++this.queued)]);
+    const now = member.now();
+    this.lateness.arrived(this.short, wantedUntilMs - now, now);
+    waiting.push([read, method, this.lateness.dueMs(this.short, wantedUntilMs, now, ++this.queued)]);
     this.earliestMs = Math.min(this.earliestMs, read.deadlineMs);
     // The turn sets the timer for the deadline.
     member.schedule();

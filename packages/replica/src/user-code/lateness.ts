@@ -1,3 +1,5 @@
+import type { ShortTimeout } from '@quorate/interface/internal';
+
 /** The number of recent durations that set the margin. */
 const samples = 8;
 /** Durations vary, so work is dropped unless it has this multiple of them left. */
@@ -18,7 +20,8 @@ const goldenRatio = (1 + Math.sqrt(5)) / 2;
  *
  * An answer needs the time that the work takes, which is measured, and the way to the caller, which a member does not know. A burst is
  * therefore served up to its deadlines. But a backlog that has outlasted a call's whole timeout is no burst, and such a call must leave a
- * share of its time for the way. That costs no throughput, because the queue has other work to do instead.
+ * share of its time for the way. That costs no throughput, because the queue has other work to do instead. Such a call also
+ * waits no longer than those with the queue's short timeout, so that all have the same chance.
  */
 export class Lateness {
   private readonly maxMarginMs: number;
@@ -44,11 +47,16 @@ export class Lateness {
     this.marginMs = Math.min(marginFactor * (this.durationsMs.toSorted((a, b) => b - a)[1] ?? 0), this.maxMarginMs);
   }
 
+  /** Notes a call that joins a queue. One that has no time for the work itself is no reason to hurry the others. */
+  arrived(queue: ShortTimeout, timeoutMs: number, now: number): void {
+    if (this.sinceMs <= now && timeoutMs > 2 * this.marginMs) queue.note(timeoutMs, now);
+  }
+
   /** Returns the time by which a call must be answered here. Its caller gives up at `deadlineMs`, and `number` differs from call to call. */
-  dueMs(deadlineMs: number, arrivedMs: number, number: number): number {
+  dueMs(queue: ShortTimeout, deadlineMs: number, arrivedMs: number, number: number): number {
     const timeoutMs = deadlineMs - arrivedMs;
     if (arrivedMs - this.sinceMs <= timeoutMs) return deadlineMs;
-    return deadlineMs - (travelShare + spreadShare * ((number * goldenRatio) % 1)) * timeoutMs;
+    return arrivedMs + (1 - travelShare - spreadShare * ((number * goldenRatio) % 1)) * Math.min(timeoutMs, queue.ms);
   }
 
   isLate(dueMs: number, now: number): boolean {
