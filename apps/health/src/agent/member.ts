@@ -48,3 +48,12 @@ export function readBarrier(
 ): void {
   replica.query(noBytes, 'linearizable', host.monotonicMs() + requestTimeoutMs, (error) => done(error));
 }
+
+/** Calls `read` at once or, if a long command is partly applied, after its end. */
+export function betweenCommands(member: Member, read: () => void): void {
+  if (!member.machine.isMidCommand) return read();
+  const unsubscribe = member.machine.subscribe(() => {
+    unsubscribe();
+    member.host.endOfTurn(() => betweenCommands(member, read));
+  });
+}

@@ -1,9 +1,8 @@
 import { createSocket, type RemoteInfo, type Socket as UdpSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { openListenerPorts, type ServiceListener } from '@quorate/server/service';
-import type { Member } from '../agent/member.ts';
+import { betweenCommands, type Member } from '../agent/member.ts';
 import { urlsWith, type RunningMember } from '../running-member.ts';
 import { answerQuery, maxQueryBytes } from './answer-query.ts';
 
@@ -69,7 +68,8 @@ class Answerer {
 
   /** Resolves with undefined if the message must get no response, or if `isWanted` has become false while it waited. */
   async answer(message: Buffer, transport: 'udp' | 'tcp', isWanted: () => boolean): Promise<Buffer | undefined> {
-    while ((this.#spentMs ?? 0) > maxMsPerTurn) await nextTurn();
+    while (this.#member.machine.isMidCommand || (this.#spentMs ?? 0) > maxMsPerTurn)
+      await new Promise((resolve) => betweenCommands(this.#member, () => setImmediate(resolve)));
     if (!isWanted()) return undefined;
     const { machine, self, host } = this.#member;
     const { catalog } = machine.state;

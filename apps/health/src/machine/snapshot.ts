@@ -12,7 +12,10 @@ const batchLength = 32 * 1024;
 /** Returns a reader of the state as it is now. It copies only references, because records are never modified. */
 export function readSnapshot(state: HealthState): SnapshotReader {
   let lines: object[] = [];
-  for (const [name, table] of state.tables) lines = lines.concat([[name, table.index, table.size]], [...table.values()]);
+  for (const [name, table] of state.tables) {
+    const { index, records } = table.settled();
+    lines = lines.concat([[name, index, records.length]], records);
+  }
   let position = 0;
   let rest: Uint8Array = new Uint8Array(0);
   return {

@@ -18,6 +18,9 @@ export class Table<R extends object> {
   index = 0;
   readonly bytesOf: (record: R) => number;
   readonly #records = new Map<string, R>();
+  /** For each id that the current command has changed, the record that it had before. */
+  readonly #earlier = new Map<string, R | undefined>();
+  #earlierIndex = 0;
   readonly #budget: Budget;
   readonly #options: TableOptions<R>;
 
@@ -50,15 +53,28 @@ export class Table<R extends object> {
     const id = this.#options.idOf(record);
     const before = this.#records.get(id);
     this.#records.set(id, record);
-    this.#changed(before, record);
+    this.#changed(id, before, record);
   }
 
   delete(id: string): void {
     const before = this.#records.get(id);
-    if (this.#records.delete(id)) this.#changed(before, undefined);
+    if (this.#records.delete(id)) this.#changed(id, before, undefined);
   }
 
-  #changed(before: R | undefined, after: R | undefined): void {
+  /** Must be called at the end of each command and restore. */
+  settle(): void {
+    this.#earlierIndex = this.index;
+    if (this.#earlier.size > 0) this.#earlier.clear();
+  }
+
+  /** Returns the table without the changes of a command that is still being applied, because a backup may begin between its slices. */
+  settled(): { readonly index: number; readonly records: readonly R[] } {
+    const records = this.#earlier.size === 0 ? this.#records : new Map([...this.#records, ...this.#earlier]);
+    return { index: this.#earlierIndex, records: [...records.values()].filter((record) => record !== undefined) };
+  }
+
+  #changed(id: string, before: R | undefined, after: R | undefined): void {
+    if (!this.#earlier.has(id)) this.#earlier.set(id, before);
     this.#budget.records += (after ? 1 : 0) - (before ? 1 : 0);
     this.#budget.bytes += (after ? this.bytesOf(after) : 0) - (before ? this.bytesOf(before) : 0);
     this.#options.onChange?.(before, after);

@@ -49,7 +49,7 @@ describe('an operation on a key', () => {
   it.each(['set', 'delete', 'delete-tree', 'unlock'] as const)('%s is undone with earlier changes of the same key', (verb) => {
     const driver = withKeys();
     const { keys, budget } = driver.machine.state;
-    const look = () => [keys.list('').entries, keys.heldBy('s'), keys.table.index, budget.records, budget.bytes];
+    const look = () => [keys.list('').entries, new Set(keys.heldBy('s')), keys.table.index, budget.records, budget.bytes];
     const before = look();
     const changes = ['held', 'free', 'new'].flatMap((key) => [
       { verb: 'lock', key, session: 's', value: 'YQ==' } as const,
@@ -77,7 +77,7 @@ describe('the end of a session', () => {
       const { ordinal } = driver.stamp;
       expect(driver.events).toMatchObject([{ key: 'a' }, { key: 'b' }, { kind: 'session-changed' }]);
       expect([driver.entry('a')?.modifyIndex ?? keys.table.index, sessions.table.index]).toEqual([ordinal, ordinal]);
-      expect([driver.entry('a')?.lockIndex, keys.heldBy('s').length]).toEqual([behavior === 'delete' ? undefined : 1, 3]);
+      expect([driver.entry('a')?.lockIndex, [...keys.heldBy('s')].length]).toEqual([behavior === 'delete' ? undefined : 1, 3]);
       driver.stamp.clusterMs = 149;
       expect(['a', 'b', 'c'].map((key) => driver.write('lock', key, { session: 's' }))).toEqual(['held', 'held', 'ok']);
       driver.stamp.clusterMs = 150;

@@ -27,7 +27,7 @@ it('restores the stored snapshot, which has records in each table, with its seco
   const { tables, keys, sessions, catalog } = machine.state;
   expect([...tables].filter(([, table]) => table.size === 0)).toEqual([]);
   expect(keys.list('a/').entries.map(({ key }) => key)).toEqual(['a/1', 'a/\u{1F600}']);
-  expect(keys.heldBy('s4')).toMatchObject([{ key: 'leader', flags: '16210313421097356768' }]);
-  expect(sessions.of('n1', 'serfHealth')).toMatchObject([{ id: 's4' }]);
+  expect([...keys.heldBy('s4')].map((key) => keys.get(key))).toMatchObject([{ key: 'leader', flags: '16210313421097356768' }]);
+  expect([...sessions.idsOf('n1', 'serfHealth')]).toEqual(['s4']);
   expect(catalog.instances('WEB')).toMatchObject([{ id: 'web' }]);
 });

@@ -1,4 +1,4 @@
-import { readBarrier, type Member } from '../../agent/member.ts';
+import { betweenCommands, readBarrier, type Member } from '../../agent/member.ts';
 import type { Call } from '../call.ts';
 import { HttpError } from '../http-error.ts';
 
@@ -31,7 +31,8 @@ export class ReadQueue {
   }
 
   #runSlice(): void {
-    const { host } = this.#member;
+    const { host, machine } = this.#member;
+    if (machine.isMidCommand) return betweenCommands(this.#member, () => this.#runSlice());
     const untilMs = host.monotonicMs() + sliceMs;
     for (const [call, read] of this.#reads) {
       if (host.monotonicMs() > untilMs) return host.endOfTurn(() => this.#runSlice());

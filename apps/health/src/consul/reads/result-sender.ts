@@ -1,4 +1,4 @@
-import type { Member } from '../../agent/member.ts';
+import { betweenCommands, type Member } from '../../agent/member.ts';
 import type { Call } from '../call.ts';
 import { jsonList, type JsonList, type Read, type ReadResult } from './read.ts';
 
@@ -44,24 +44,30 @@ export class ResultSender {
     this.#stream(call, list, first);
   }
 
-  #stream({ response }: Call, list: JsonList, first: Chunk): void {
+  #stream(call: Call, list: JsonList, first: Chunk): void {
+    const { response } = call;
     const { host } = this.#member;
     let timer: { cancel(): void } | undefined;
     const write = ({ text, end }: Chunk): void => {
       timer?.cancel();
       timer = host.at(host.monotonicMs() + chunkTimeoutMs, () => response.destroy());
       if (end === list.length) response.end(text);
-      else response.write(text, () => host.endOfTurn(() => response.destroyed || write(chunkOf(list, end))));
+      else
+        response.write(text, () =>
+          host.endOfTurn(() => response.destroyed || call.proceed(undefined, () => write(chunkOf(list, end)))),
+        );
     };
     this.#streams++;
     response.on('close', () => {
       timer?.cancel();
       this.#streams--;
-      for (const read of this.#queued) {
-        if (this.#streams === maxStreams) break;
-        this.#queued.delete(read);
-        read.call.proceed(undefined, () => this.send(read));
-      }
+      betweenCommands(this.#member, () => {
+        for (const read of this.#queued) {
+          if (this.#streams === maxStreams) break;
+          this.#queued.delete(read);
+          read.call.proceed(undefined, () => this.send(read));
+        }
+      });
     });
     write(first);
   }

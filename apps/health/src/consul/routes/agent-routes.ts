@@ -9,6 +9,8 @@ import type { Route } from '../route.ts';
 import { familyOf, isDomainName } from '../../dns/addresses.ts';
 
 const maxOutputLength = 4096;
+/** A response repeats an instance's tags in each of its checks, and builds all of them as one string. */
+const maxChecksOfInstance = 1024;
 const statusByVerb = { pass: 'passing', warn: 'warning', fail: 'critical' } as const;
 
 /** The routes for the services and checks of this member's node. */
@@ -35,6 +37,7 @@ function registerService(call: Call): void {
     call.warnOnce('DNS ignores an instance whose "Address" is neither an IP address nor a host name.');
   const replaceChecks = isOn(call, 'replace-existing-checks');
   const node = call.member.self.name;
+  if (!replaceChecks) refuseSurplusChecks(call, service.id, checks);
   const register = (): void =>
     call.submit({ op: 'registerService', node, service, checks, replaceChecks }, (reply) =>
       answerRegistration(call, reply, service.id),
@@ -46,9 +49,17 @@ function registerService(call: Call): void {
 function registerCheck(call: Call): void {
   const check = call.readFields(readCheck);
   requireAccess(call, [check]);
+  if (check.serviceId !== '') refuseSurplusChecks(call, check.serviceId, [check]);
   call.submit({ op: 'registerCheck', node: call.member.self.name, check }, (reply) =>
     answerRegistration(call, reply, check.serviceId),
   );
+}
+
+function refuseSurplusChecks({ member }: Call, serviceId: string, checks: readonly CheckDefinition[]): void {
+  const known = new Set(member.machine.state.catalog.checksOf(member.self.name, serviceId).map(({ id }) => id));
+  const added = checks.filter(({ id }) => !known.has(id)).length;
+  if (added > 0 && known.size + added > maxChecksOfInstance)
+    throw new HttpError(400, `An instance may have at most ${maxChecksOfInstance} checks. Deregister some first.`);
 }
 
 /** A probe makes the member dial an address of the client's choice. */

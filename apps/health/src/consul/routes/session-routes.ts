@@ -26,7 +26,10 @@ export const sessionRoutes: readonly Route[] = [
   {
     method: 'GET',
     path: '/v1/session/node/',
-    serve: (call) => list(call, (all) => all.of(nodeName(call, restOf(call, 'node name')))),
+    serve: (call) =>
+      list(call, (all) =>
+        [...all.idsOf(nodeName(call, restOf(call, 'node name')))].sort().map((id) => all.table.get(id) as Session),
+      ),
   },
   {
     method: 'GET',

@@ -1,3 +1,5 @@
+import { invariant } from '@quorate/interface';
+import type { Reply } from '../../machine/commands.ts';
 import { transact } from '../../machine/keys/key-commands.ts';
 import { maxResultBytes, readVerbs, writeVerbs, type KeyFailure, type KeyOperation } from '../../machine/keys/transaction.ts';
 import type { Call } from '../call.ts';
@@ -8,6 +10,8 @@ import type { Route } from '../route.ts';
 import { entryJson } from './kv-routes.ts';
 
 const maxOperations = 128;
+/** V8 hashes longer strings by their length alone, so that finding one compares it with all others of that length. */
+const maxKeyLength = 16_383;
 const verbs = [...readVerbs, ...writeVerbs];
 
 const reasons: Readonly<Record<KeyFailure, string>> = {
@@ -30,7 +34,7 @@ function serve(call: Call): void {
   if (body.length > maxOperations)
     throw new HttpError(413, `Transaction contains too many operations (${body.length} > ${maxOperations})`);
   const operations = body.map((item) => call.readFields(operationOf, item, 'each operation'));
-  const answer = ({ results, failures }: ReturnType<typeof transact>): void => {
+  const answer = ({ results, failures }: Reply<'transact'>): void => {
     const errors = failures.map(({ at, failure }) => {
       const { verb, key } = operations[at] as KeyOperation;
       return { OpIndex: at, What: `failed to ${verb} key ${JSON.stringify(key)}: ${reasons[failure]}` };
@@ -46,7 +50,11 @@ function serve(call: Call): void {
     return has('get-or-empty') ? call.withVersion(3, 'The verb "get-or-empty" together with a write', write) : write();
   // Reads use neither the stamp nor events, and need no entry in the log.
   const stamp = { clusterMs: 0, wallMs: 0, ordinal: 0, index: 0 };
-  call.whenFresh(() => answer(transact({ state: call.member.machine.state, stamp, emit: () => undefined }, { operations })));
+  call.whenFresh(() => {
+    const { done, value } = transact({ state: call.member.machine.state, stamp, emit: () => undefined }, { operations }).next();
+    invariant(done === true, 'only changes of keys run in slices');
+    answer(value);
+  });
 }
 
 function operationOf(item: Fields): KeyOperation {
@@ -65,6 +73,7 @@ function operationOf(item: Fields): KeyOperation {
   // A field that the verb does not use stays unread, and so is logged: `set` with an `Index` looks like a condition, but is none.
   const fieldsFor = (...users: KeyOperation['verb'][]): Fields | undefined => (users.includes(verb) ? fields : undefined);
   const content = fieldsFor('set', 'cas', 'lock', 'unlock');
+  if (content && key.length > maxKeyLength) throw new HttpError(400, `Key must have at most ${maxKeyLength} characters.`);
   const given = content?.text('Value')?.replace(/[\r\n]/gu, '') ?? '';
   const value = Buffer.from(given, 'base64').toString('base64');
   if (value.length !== given.length || !/^[A-Za-z\d+/]*={0,2}$/u.test(given))

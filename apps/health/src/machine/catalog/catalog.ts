@@ -1,4 +1,5 @@
 import type { HealthState } from '../health-state.ts';
+import { sortInSlices, type Sliced } from '../slices.ts';
 import type { Table } from '../table.ts';
 import { serfHealth, type CheckRecord, type NodeRecord, type ServiceRecord } from './records.ts';
 
@@ -27,8 +28,8 @@ export class Catalog {
   /** Has a record for each name with instances. Its own index is that of the last command that left a name without any. */
   readonly indexTable: Table<ServiceIndex>;
   readonly #servicesByName = new Groups<ServiceRecord>((service) => service.name.toLowerCase());
-  readonly #servicesByNode = new Groups<ServiceRecord>((service) => service.node);
-  readonly #checksByNode = new Groups<CheckRecord>((check) => check.node);
+  readonly servicesByNode: Groups<ServiceRecord> = new Groups<ServiceRecord>((service) => service.node);
+  readonly checksByNode: Groups<CheckRecord> = new Groups<CheckRecord>((check) => check.node);
   readonly #checksByOwner = new Groups<CheckRecord>((check) => keyOf(check.node, check.serviceId));
 
   constructor(state: HealthState) {
@@ -36,11 +37,11 @@ export class Catalog {
     this.nodeTable = state.table('nodes', { idOf: (node) => node.name });
     this.serviceTable = state.table<ServiceRecord>('services', {
       idOf,
-      onChange: (before, after) => [this.#servicesByName, this.#servicesByNode].forEach((by) => by.replace(before, after)),
+      onChange: (before, after) => [this.#servicesByName, this.servicesByNode].forEach((by) => by.replace(before, after)),
     });
     this.checkTable = state.table<CheckRecord>('checks', {
       idOf,
-      onChange: (before, after) => [this.#checksByNode, this.#checksByOwner].forEach((by) => by.replace(before, after)),
+      onChange: (before, after) => [this.checksByNode, this.#checksByOwner].forEach((by) => by.replace(before, after)),
     });
     this.indexTable = state.table('service-indexes', { idOf: (record) => record.name });
   }
@@ -68,7 +69,7 @@ export class Catalog {
   }
 
   servicesOn(node: string): ServiceRecord[] {
-    return this.#servicesByNode.get(node);
+    return this.servicesByNode.get(node);
   }
 
   /** Returns the instances of the service with this name, in any case. */
@@ -91,7 +92,7 @@ export class Catalog {
 
   /** Returns the checks of a node and of all its services. */
   checksOn(node: string): CheckRecord[] {
-    return this.#checksByNode.get(node);
+    return this.checksByNode.get(node);
   }
 
   /** Returns the checks of one instance or, if `serviceId` is empty, those of the node itself. */
@@ -104,6 +105,8 @@ interface OnNode {
   readonly node: string;
   readonly id: string;
 }
+
+const byNodeAndId = (a: OnNode, b: OnNode): number => ((a.node === b.node ? a.id < b.id : a.node < b.node) ? -1 : 1);
 
 /** A secondary index. It sorts its lists, because the order of insertion differs on a member that has restored a snapshot. */
 class Groups<R extends OnNode> {
@@ -119,9 +122,11 @@ class Groups<R extends OnNode> {
   }
 
   get(group: string): R[] {
-    return [...(this.#groups.get(group) ?? [])].toSorted((a, b) =>
-      (a.node === b.node ? a.id < b.id : a.node < b.node) ? -1 : 1,
-    );
+    return [...(this.#groups.get(group) ?? [])].toSorted(byNodeAndId);
+  }
+
+  inSlices(group: string): Sliced<R[]> {
+    return sortInSlices<R>(this.#groups.get(group) ?? [], byNodeAndId);
   }
 
   replace(before: R | undefined, after: R | undefined): void {

@@ -1,4 +1,5 @@
 // The writes to the catalog's tables. Each keeps the indexes of blocking queries, emits its events, and ends dependent sessions.
+import type { Sliced } from '../slices.ts';
 import type { Step } from '../step.ts';
 import { endSessionsOf } from '../sessions/end-sessions.ts';
 import { keyOf } from './catalog.ts';
@@ -23,8 +24,11 @@ function touchService({ state: { catalog }, stamp, emit }: Step, serviceName: st
 }
 
 /** Records that the answers for all services of this node have changed. */
-export function touchServicesOn(step: Step, node: string): void {
-  for (const service of step.state.catalog.servicesOn(node)) touchService(step, service.name);
+export function* touchServicesOn(step: Step, node: string): Sliced {
+  for (const service of yield* step.state.catalog.servicesByNode.inSlices(node)) {
+    touchService(step, service.name);
+    yield 1;
+  }
 }
 
 /** Stores an instance, unless it is unchanged. */
@@ -44,12 +48,13 @@ export function putService(step: Step, service: ServiceRecord): void {
 }
 
 /** Removes an instance with its checks. */
-export function removeService(step: Step, service: ServiceRecord): void {
+export function* removeService(step: Step, service: ServiceRecord): Sliced {
   const { catalog } = step.state;
-  for (const check of catalog.checksOf(service.node, service.id)) removeCheck(step, check);
+  for (const check of catalog.checksOf(service.node, service.id)) yield* removeCheck(step, check);
   catalog.serviceTable.delete(keyOf(service.node, service.id));
   catalog.serviceTable.index = step.stamp.ordinal;
   touchService(step, service.name);
+  yield 1;
 }
 
 /** Returns the record that registers a check. A check that exists keeps its status. */
@@ -62,37 +67,41 @@ export function registered(step: Step, node: string, definition: CheckDefinition
 }
 
 /** Stores a check, unless it is unchanged. */
-export function putCheck(step: Step, check: CheckRecord): void {
+export function* putCheck(step: Step, check: CheckRecord): Sliced {
   const { catalog } = step.state;
   const before = catalog.check(check.node, check.id);
   if (check === before) return;
   catalog.checkTable.set(check);
   step.emit({ kind: 'check-changed', node: check.node, id: check.id });
   if (check.modifyIndex !== step.stamp.ordinal) return;
-  touchOwner(step, check);
-  if (before && before.serviceId !== check.serviceId) touchOwner(step, before);
-  if (before && check.status === 'critical') endSessionsOf(step, check.node, check.id);
+  yield* touchOwner(step, check);
+  if (before && before.serviceId !== check.serviceId) yield* touchOwner(step, before);
+  if (before && check.status === 'critical') yield* endSessionsOf(step, check.node, check.id);
 }
 
 /** Changes the status of a check. That is never refused: if the state is full, only the output is dropped. */
-export function putResult(step: Step, before: CheckRecord, { status, output }: CheckResult): void {
+export function* putResult(step: Step, before: CheckRecord, { status, output }: CheckResult): Sliced {
   if (before.status === status) return;
   const check = { ...before, status, output, modifyIndex: step.stamp.ordinal };
-  putCheck(step, before.source.kind === 'serf' || step.state.catalog.checkTable.fits(check) ? check : { ...check, output: '' });
+  yield* putCheck(
+    step,
+    before.source.kind === 'serf' || step.state.catalog.checkTable.fits(check) ? check : { ...check, output: '' },
+  );
 }
 
 /** Removes a check, and ends the sessions that depend on it. */
-export function removeCheck(step: Step, check: CheckRecord): void {
+export function* removeCheck(step: Step, check: CheckRecord): Sliced {
   step.state.catalog.checkTable.delete(keyOf(check.node, check.id));
   step.emit({ kind: 'check-changed', node: check.node, id: check.id });
-  touchOwner(step, check);
-  endSessionsOf(step, check.node, check.id);
+  yield* touchOwner(step, check);
+  yield* endSessionsOf(step, check.node, check.id);
+  yield 1;
 }
 
-function touchOwner(step: Step, { node, serviceId }: CheckRecord): void {
+function* touchOwner(step: Step, { node, serviceId }: CheckRecord): Sliced {
   const { catalog } = step.state;
   catalog.checkTable.index = step.stamp.ordinal;
   const service = catalog.service(node, serviceId);
   if (service) touchService(step, service.name);
-  else touchServicesOn(step, node);
+  else yield* touchServicesOn(step, node);
 }

@@ -1,3 +1,4 @@
+import type { Sliced } from '../slices.ts';
 import type { Step } from '../step.ts';
 import { putCheck, putResult, putService, registered, removeCheck, removeService, revised } from './changes.ts';
 import type { CheckDefinition, CheckRecord, CheckResult, Indexes, ServiceDefinition, ServiceRecord } from './records.ts';
@@ -19,7 +20,10 @@ interface ServiceRegistration {
 }
 
 /** Creates or replaces an instance and its checks, all or none. */
-export function registerService(step: Step, { node, service, checks, replaceChecks }: ServiceRegistration): RegistrationReply {
+export function* registerService(
+  step: Step,
+  { node, service, checks, replaceChecks }: ServiceRegistration,
+): Sliced<RegistrationReply> {
   const { catalog, budget } = step.state;
   if (!catalog.node(node)) return 'unknown-node';
   const before = catalog.service(node, service.id);
@@ -37,47 +41,47 @@ export function registerService(step: Step, { node, service, checks, replaceChec
   const records = 1 + added.length + Number(hasNewName) - removed.length;
   if (!budget.allows(records, bytesOf([record, ...added]) - bytesOf(removed))) return 'full';
   putService(step, record);
-  for (const check of dropped) removeCheck(step, check);
-  for (const check of added) putCheck(step, check);
+  for (const check of dropped) yield* removeCheck(step, check);
+  for (const check of added) yield* putCheck(step, check);
   return 'ok';
 }
 
 /** Removes an instance with its checks. */
-export function deregisterService(step: Step, { node, id }: OnNode): void {
+export function* deregisterService(step: Step, { node, id }: OnNode): Sliced {
   const service = step.state.catalog.service(node, id);
-  if (service) removeService(step, service);
+  if (service) yield* removeService(step, service);
 }
 
 /** Removes the instance of a check that has been critical for too long, unless the check has changed since `modifyIndex`. */
-export function reapService(step: Step, { node, id, modifyIndex }: OnNode & { readonly modifyIndex: number }): void {
+export function* reapService(step: Step, { node, id, modifyIndex }: OnNode & { readonly modifyIndex: number }): Sliced {
   const check = step.state.catalog.check(node, id);
-  if (check?.modifyIndex === modifyIndex) deregisterService(step, { node, id: check.serviceId });
+  if (check?.modifyIndex === modifyIndex) yield* deregisterService(step, { node, id: check.serviceId });
 }
 
 /** Creates or replaces a check of a node or of one of its instances. */
-export function registerCheck(
+export function* registerCheck(
   step: Step,
   { node, check }: { readonly node: string; readonly check: CheckDefinition },
-): RegistrationReply {
+): Sliced<RegistrationReply> {
   const { catalog } = step.state;
   if (!catalog.node(node)) return 'unknown-node';
   if (check.serviceId !== '' && !catalog.service(node, check.serviceId)) return 'unknown-service';
   const record = registered(step, node, check);
   if (!catalog.checkTable.fits(record)) return 'full';
-  putCheck(step, record);
+  yield* putCheck(step, record);
   return 'ok';
 }
 
 /** Removes a check other than `serfHealth`. */
-export function deregisterCheck(step: Step, { node, id }: OnNode): void {
+export function* deregisterCheck(step: Step, { node, id }: OnNode): Sliced {
   const check = step.state.catalog.check(node, id);
-  if (check && check.source.kind !== 'serf') removeCheck(step, check);
+  if (check && check.source.kind !== 'serf') yield* removeCheck(step, check);
 }
 
 /** Records a change of a check's status, unless the check was registered again since `registration`. */
-export function setCheckStatus(step: Step, command: OnNode & CheckResult & { readonly registration: number }): void {
+export function* setCheckStatus(step: Step, command: OnNode & CheckResult & { readonly registration: number }): Sliced {
   const check = step.state.catalog.check(command.node, command.id);
-  if (check?.registration === command.registration) putResult(step, check, command);
+  if (check?.registration === command.registration) yield* putResult(step, check, command);
 }
 
 function bytesOf(records: readonly (ServiceRecord | CheckRecord)[]): number {

@@ -1,5 +1,6 @@
 import type { HealthState } from '../health-state.ts';
 import { SetMap } from '../set-map.ts';
+import type { Sliced } from '../slices.ts';
 import type { Table } from '../table.ts';
 import { SortedNames } from './sorted-names.ts';
 
@@ -75,9 +76,9 @@ export class Keys {
     return (this.#listed = { prefix, entries, modifyIndex });
   }
 
-  /** Returns the entries that a session holds, in an order that is the same on all members. */
-  heldBy(session: string): Entry[] {
-    return [...this.#held.get(session)].sort().map((key) => this.get(key) as Entry);
+  /** Returns the keys that a session holds, in an order that differs between members. */
+  heldBy(session: string): Iterable<string> {
+    return this.#held.get(session);
   }
 
   isDelayed(key: string, clusterMs: number): boolean {
@@ -90,11 +91,12 @@ export class Keys {
   }
 
   /** Forgets the oldest delays as far as they have ended. No delay exceeds a minute, so none is kept longer than that. */
-  dropEndedDelays(clusterMs: number): void {
+  *dropEndedDelays(clusterMs: number): Sliced {
     if (this.#delays.size === 0) return;
     for (const { key, untilMs } of this.#delays.values()) {
       if (clusterMs < untilMs) return;
       this.#delays.delete(key);
+      yield 1;
     }
   }
 

@@ -1,3 +1,4 @@
+import type { Sliced } from '../slices.ts';
 import type { Step } from '../step.ts';
 import type { Entry, Keys } from './keys.ts';
 
@@ -39,7 +40,7 @@ export class Transaction {
     this.#writeIndexBefore = this.#keys.writeIndex;
   }
 
-  run(operation: KeyOperation): KeyFailure | undefined {
+  *run(operation: KeyOperation): Sliced<KeyFailure | undefined> {
     const { verb, key, index = 0, session = '' } = operation;
     const entry = this.#keys.get(key);
     switch (verb) {
@@ -55,11 +56,11 @@ export class Transaction {
       case 'unlock':
         return entry?.session === session ? this.#write(operation, entry, undefined) : 'not-held';
       case 'delete':
-        return this.#delete(entry ? [entry] : []);
+        return yield* this.#delete(entry ? [entry] : []);
       case 'delete-cas':
-        return entry && entry.modifyIndex !== index ? 'stale' : this.#delete(entry ? [entry] : []);
+        return entry && entry.modifyIndex !== index ? 'stale' : yield* this.#delete(entry ? [entry] : []);
       case 'delete-tree':
-        return this.#delete(this.#keys.list(key).entries);
+        return yield* this.#deleteTree(key);
       case 'get':
         return entry ? this.#give(entry) : 'missing';
       case 'get-or-empty':
@@ -83,10 +84,11 @@ export class Transaction {
     for (const key of this.#before.keys()) this.#step.emit({ kind: 'key-changed', key });
   }
 
-  undo(): void {
+  *undo(): Sliced {
     for (const [key, entry] of this.#before) {
       if (entry) this.#keys.table.set(entry);
       else this.#keys.delete(key);
+      yield 1;
     }
     this.#keys.writeIndex = this.#writeIndexBefore;
   }
@@ -104,11 +106,17 @@ export class Transaction {
     return this.#give({ ...entry, value: '' });
   }
 
-  #delete(entries: readonly Entry[]): undefined {
+  *#deleteTree(prefix: string): Sliced<undefined> {
+    const next = (): Entry[] => this.#keys.withPrefix(prefix).take(256).toArray();
+    for (let entries = next(); entries.length > 0; entries = next()) yield* this.#delete(entries);
+  }
+
+  *#delete(entries: readonly Entry[]): Sliced<undefined> {
     for (const entry of entries) {
       if (!this.#before.has(entry.key)) this.#before.set(entry.key, entry);
       this.#keys.delete(entry.key);
       this.#hasDeleted = true;
+      yield 1;
     }
   }
 

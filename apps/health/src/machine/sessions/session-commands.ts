@@ -1,3 +1,4 @@
+import type { Sliced } from '../slices.ts';
 import type { Step } from '../step.ts';
 import { endSession } from './end-sessions.ts';
 import type { Session, SessionSettings } from './sessions.ts';
@@ -38,13 +39,13 @@ export function renewSession({ state, stamp, emit }: Step, command: { readonly i
 }
 
 /** Ends a session, if it exists. */
-export function destroySession(step: Step, command: { readonly id: string }): undefined {
+export function* destroySession(step: Step, command: { readonly id: string }): Sliced<undefined> {
   const session = step.state.sessions.table.get(command.id);
-  if (session !== undefined) endSession(step, session);
+  if (session !== undefined) yield* endSession(step, session);
 }
 
 /** Ends a session, unless it has been renewed since the leader proposed this. */
-export function expireSession(step: Step, command: { readonly id: string; readonly renewIndex: number }): undefined {
+export function* expireSession(step: Step, command: { readonly id: string; readonly renewIndex: number }): Sliced<undefined> {
   const session = step.state.sessions.table.get(command.id);
-  if (session?.renewIndex === command.renewIndex) endSession(step, session);
+  if (session?.renewIndex === command.renewIndex) yield* endSession(step, session);
 }

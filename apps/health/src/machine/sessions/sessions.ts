@@ -50,8 +50,8 @@ export class Sessions {
     });
   }
 
-  /** Returns the sessions of a node, or those that depend on one of its checks, sorted by id. */
-  of(node: string, checkId?: string): Session[] {
-    return [...this.#dependents.get(JSON.stringify([node, checkId]))].sort().map((id) => this.table.get(id) as Session);
+  /** Returns the ids of a node's sessions, or of those that depend on one of its checks, in an order that differs between members. */
+  idsOf(node: string, checkId?: string): Iterable<string> {
+    return this.#dependents.get(JSON.stringify([node, checkId]));
   }
 }
