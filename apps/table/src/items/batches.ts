@@ -1,5 +1,5 @@
 import { at, ConsensusError } from '@quorate/interface';
-import { invalid } from '../errors.ts';
+import { ApiError, invalid } from '../errors.ts';
 import { parseExpressions } from '../expressions/parse-expressions.ts';
 import type { Requests } from '../requests/check-request.ts';
 import { checkKey } from '../storage/check-keys.ts';
@@ -73,7 +73,14 @@ export function batchWriteItem({ catalog, writer }: ItemContext, request: Reques
   const names = parts.map(({ name }) => name);
   // The catalog repeats the call if a table was recreated. A second write could undo what another client has written since the first.
   const applied: (Written | undefined)[] = [];
-  return catalog.using(names, async (tables) => {
+  const unprocessed = (): object => {
+    const left = Map.groupBy(
+      parts.filter((_, i) => applied[i] === undefined),
+      ({ name }) => name,
+    );
+    return Object.fromEntries([...left].map(([name, some]) => [name, some.map(({ given }) => given)]));
+  };
+  const batch = catalog.using(names, async (tables) => {
     const capacity = new Capacity(request);
     const writes = parts.map(({ change }, i) => {
       const table = at(tables, i);
@@ -84,13 +91,14 @@ export function batchWriteItem({ catalog, writer }: ItemContext, request: Reques
     if (hasDuplicates(writes)) throw invalid(duplicates);
     const metrics = request.ReturnItemCollectionMetrics === 'SIZE' ? await collectionMetrics(writes) : undefined;
     const results = await sideBySide(writes.map(async (write, i) => (applied[i] ??= await writeOne(writer, write))));
-    const unprocessed = new Map<string, object[]>();
-    for (const [i, { name, given }] of parts.entries()) {
-      const written = results[i];
-      if (written === undefined) unprocessed.set(name, [...(unprocessed.get(name) ?? []), given]);
-      else capacity.write(at(tables, i), written);
-    }
-    return { UnprocessedItems: Object.fromEntries(unprocessed), ItemCollectionMetrics: metrics, ...capacity.ofTables() };
+    for (const [i, written] of results.entries()) if (written !== undefined) capacity.write(at(tables, i), written);
+    return { UnprocessedItems: unprocessed(), ItemCollectionMetrics: metrics, ...capacity.ofTables() };
+  });
+  return batch.catch((error: unknown) => {
+    const isRefusal = error instanceof ApiError || (error instanceof ConsensusError && error.outcome === 'not-applied');
+    // A refusal would say that nothing was written. The client gets it when it sends the rest again.
+    if (isRefusal && applied.some((written) => written !== undefined)) return { UnprocessedItems: unprocessed() };
+    throw error;
   });
 }
 

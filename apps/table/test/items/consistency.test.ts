@@ -147,6 +147,10 @@ test('a write that may have taken effect is neither repeated nor reported as unp
   expect(await batch(['E_TOO_LARGE', 'not-applied'], lost)).toBe('InternalServerError');
   expect(await batch(shed, shed)).toEqual({ UnprocessedItems: { plain: plain.slice(0, 2) } });
   expect(await batch(shed, shed, shed)).toBe('ThrottlingException');
+  // An error that means "nothing was written" answers only a batch of which that is true.
+  const large = ['E_TOO_LARGE', 'not-applied'];
+  expect(await batch(large)).toEqual({ UnprocessedItems: { plain: plain.slice(0, 1) } });
+  expect(await batch(large, large, large)).toBe('ValidationException');
 });
 
 test('a batch does not repeat its other writes if one of its tables is recreated', async () => {
