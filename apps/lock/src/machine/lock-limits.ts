@@ -1,3 +1,13 @@
+import type { Stamp } from '@quorate/interface';
+
+/** The state machine version that limits what one session owns, because its end frees all of that in one step. */
+export const sessionLimitsVersion = 5;
+
+/** True if the limits of {@link sessionLimitsVersion} apply to the command with this stamp. */
+export function limitsSessions({ version = sessionLimitsVersion }: Stamp): boolean {
+  return version >= sessionLimitsVersion;
+}
+
 /**
  * The limits of the lock service. They affect the result of commands, so they are part of the log format and cannot be
  * configured: members with different limits would diverge.
@@ -19,6 +29,8 @@ export const lockLimits = {
   waiters: 4_096,
   /** The maximum number of requests that hold or wait, over all locks. */
   claims: 131_072,
+  /** The maximum number of grants and waits of one session. */
+  sessionClaims: 16_384,
   /** The maximum number of re-entrant requests that share one grant. */
   shares: 64,
   /**

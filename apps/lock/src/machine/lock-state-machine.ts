@@ -12,10 +12,10 @@ import {
 } from '@quorate/interface';
 import { ExpiryTasks } from './leader/expiry.ts';
 import { defaultReapMs, startReaper } from './leader/reaper.ts';
+import { sessionLimitsVersion } from './lock-limits.ts';
 import { LockState } from './lock-state.ts';
 import { describeLeader, describeLock, describeSession, listLocks, pageOf } from './locks/describe-locks.ts';
 import type { Outcome } from './locks/lock-command-handler.ts';
-import { sequenceVersion } from './locks/lock.ts';
 import { waitGraph } from './locks/wait-graph.ts';
 import type { MemoryUsage } from './memory-budget.ts';
 import type { Attachment } from './znodes/attachment.ts';
@@ -90,7 +90,7 @@ export function lockStateMachine(options: LockMachineOptions = {}): LockStateMac
 
 class LockMachine implements LockStateMachine {
   readonly name = 'lock';
-  readonly version = sequenceVersion;
+  readonly version = sessionLimitsVersion;
   private readonly reapMs: number;
   private readonly restoreMargin: number;
   private state = new LockState();

@@ -1,4 +1,5 @@
 import { lockLimits } from './lock-limits.ts';
+import { treeLimits } from './znodes/tree-limits.ts';
 
 /**
  * The codes with which the state machine refuses a command. Stored replies refer to them by position, so add new ones only at the
@@ -57,7 +58,7 @@ export const refusalTexts: Readonly<Record<RefusalCode, string>> = {
   E_TOO_MANY_SESSIONS: 'the cluster has reached its limit of sessions. Close some, or share one session within each process.',
   E_TOO_MANY_LOCKS: 'too many locks are in use. Release some.',
   E_TOO_MANY_WAITERS: 'too many clients wait for this lock. Try again later.',
-  E_TOO_MANY_CLAIMS: 'too many requests hold locks or wait for them. Release some.',
+  E_TOO_MANY_CLAIMS: `too many requests hold locks or wait for them: a session may have ${lockLimits.sessionClaims}, and the cluster ${lockLimits.claims}. Release some.`,
   E_TOO_MANY_SHARES: 'the session has acquired this lock re-entrantly too many times. Release some of its requests.',
   E_LOCK_HELD: 'another session holds the lock. Wait for it, or try again later.',
   E_LOCK_USE: 'the name is already in use as a different kind (lock, semaphore or election). Use another name.',
@@ -67,10 +68,10 @@ export const refusalTexts: Readonly<Record<RefusalCode, string>> = {
   E_REQUEST_OVER:
     'this request number was already released or cancelled, or is too old to be remembered. Choose a higher number.',
   E_NOT_HELD: 'the session does not hold the lock with this token. It was lost or released: acquire it again.',
-  E_PATH:
-    'a node lock cannot be created at this path. Use a valid path such as /locks/a that is not under /zookeeper or an ephemeral znode.',
+  E_PATH: `a node lock cannot be created at this path. Use a valid path such as /locks/a that is not under /zookeeper or an ephemeral znode, and has fewer than ${treeLimits.lockChildren} children.`,
   E_ACL: 'the ACL of a znode denies access. Log in as a user that it names, or add world:anyone or your IP address to the ACL.',
-  E_QUOTA: 'the znode would exceed a quota, the size limit of the tree or the memory limit. Delete some znodes.',
+  E_QUOTA:
+    'the znode would exceed a quota, the limit of a session, the size limit of the tree or the memory limit. Delete some znodes.',
   E_MEMORY:
     'the cluster has reached its memory limit. Delete znodes or release locks, or add memory to the member that has the least. A full disk lowers that limit.',
 };

@@ -24,12 +24,24 @@ test.each([0, 5, 6, 24, 25, 1000])('a page of %i items has the first ones', (len
   expect(page).toEqual({ items: sorted.slice(0, 5), more: sorted.length > 5 });
 });
 
+test.each([4, 5, 100])('a page of %i items of 1 MiB has the first four', (length) => {
+  const all = Array.from({ length }, (_, position) => (position * 7919) % 1009);
+  const page = firstInOrder(all, 1000, { wanted: () => true, compare: (a, b) => a - b, lengthOf: () => 2 ** 20 });
+  expect(page).toEqual({ items: all.toSorted((a, b) => a - b).slice(0, 4), more: length > 4 });
+});
+
+test('a page of children with long names is shorter', async () => {
+  await zk.write({ op: 'create', path: '/wide' });
+  for (const first of 'abcdef') await zk.write({ op: 'create', path: `/wide/${first.repeat(1_000_000)}` });
+  expect((await get('/v1/nodes?path=/wide')).body).toMatchObject({ children: { length: 5 }, more: true });
+});
+
 test('children come in pages by name', async () => {
   for (const path of ['/p', '/p/c', '/p/a', '/p/b']) await zk.write({ op: 'create', path });
   const first = { stat: { numChildren: 3, cversion: 3 }, children: [{ name: 'a' }, { name: 'b' }], more: true };
   expect((await get('/v1/nodes?path=/p&limit=2')).body).toMatchObject(first);
   expect((await get('/v1/nodes?path=/p&after=b')).body).toMatchObject({ children: [{ name: 'c' }], more: false });
-  expect((await get('/v1/nodes?after=p')).body).toMatchObject({ path: '/', children: [{ name: 'zookeeper' }] });
+  expect((await get('/v1/nodes?after=p')).body).toMatchObject({ path: '/', children: [{ name: 'wide' }, { name: 'zookeeper' }] });
 });
 
 test.each([

@@ -151,6 +151,8 @@ describe('bounds', () => {
   test('apply to the names in use, and the total of grants and waits', { tags: 'large' }, () => {
     const { driver, sessions } = withSessions(1);
     const [a = 0] = sessions;
+    // In later versions, one session cannot reach these limits.
+    driver.version = 4;
     const first = driver.hold(a, 'first');
     for (let i = 1; i < lockLimits.locks; i++) driver.acquire(a, `l${i}`, { mode: 'permit', permits: 3 });
     expect(wordOf(driver.acquire(a, 'one more').reply)).toBe('E_TOO_MANY_LOCKS');

@@ -73,6 +73,8 @@ describe('a session', () => {
 test('a session with the maximum number of locks can be described', { tags: 'large' }, () => {
   const driver = new LockDriver();
   const a = driver.open();
+  // Only earlier versions let one session take all names, and their states still exist.
+  driver.version = 4;
   for (let lock = 0; lock < lockLimits.locks; lock++) driver.acquire(a, `s${lock}`, { mode: 'permit', permits: 1 });
   driver.acquire(a, 's0', { mode: 'permit', permits: 1 });
   const reply = driver.query(lockQueries.session(a));

@@ -44,8 +44,8 @@ export async function writeLocks(url) {
 
 /** Writes the number of a proclamation into a snapshot and behind it. A late copy follows it in the log, and has changed nothing. */
 export async function writeProclamations(url) {
-  const isActive = async () => (await ask(url, { metric: 'quorate_machine_version_in_force' })).value >= 4;
-  await until('the version with numbered proclamations is active', isActive);
+  const isActive = async () => (await ask(url, { metric: 'quorate_machine_version_in_force' })).value >= 5;
+  await until('the version with numbered proclamations and the limits of sessions is active', isActive);
   const post = (path, body) => ({ call: `POST /v1/${path}`, body });
   const { session } = await must(url, post('sessions', { ttlMs: 3_600_000, name: 'ann' }));
   const next = [];

@@ -10,9 +10,10 @@ import type { TreeView } from '../tree-access.ts';
 const utf8 = new TextDecoder();
 /** Lists truncate each znode's data to this size, because one znode can hold a megabyte and a list can have thousands. */
 const listedBytes = 256;
+const listedNameLength = 1024;
 
 export const contenderSchema: JsonSchema = record({
-  node: text('the name of the lock znode'),
+  node: text(`the name of the lock znode, or its last ${listedNameLength} characters`),
   mode: { type: 'string', enum: ['exclusive', 'shared'] },
   session: count('the session that owns the znode, or 0 if it is not ephemeral or the caller may not read it'),
   token: count('the czxid of the znode, which is its fencing token once it holds the lock, or 0 if the caller may not read it'),
@@ -48,6 +49,7 @@ export function listNodeLocks(view: TreeView, after: string, limit: number): obj
   const page = firstInOrder(parents.values(), limit, {
     wanted: (parent) => parent.path > after && isFindable(view, parent),
     compare: (one, other) => compareUtf16(one.path, other.path),
+    lengthOf: ({ path }) => path.length,
   });
   const extent = { limit: lockLimits.listedHolders, bytes: listedBytes };
   return { locks: page.items.map(({ path }) => describe(view, path, extent)), more: page.more };
@@ -63,7 +65,8 @@ function describe(view: TreeView, path: string, { limit, bytes }: { readonly lim
   const json = ({ node, isShared }: Contender): object => {
     const { owner = 0, czxid = 0, data } = view.may(node) ? node : {};
     return {
-      node: node.name,
+      // The end has the marker and the sequence number.
+      node: node.name.slice(-listedNameLength),
       mode: isShared ? 'shared' : 'exclusive',
       session: owner,
       token: czxid,

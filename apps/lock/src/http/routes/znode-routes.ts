@@ -82,6 +82,7 @@ function describe(call: Call, view: TreeView): void {
   const page = firstInOrder(namesOf(node), call.number('limit', lockLimits.listed), {
     wanted: (name) => name > after,
     compare: compareUtf16,
+    lengthOf: (name) => name.length,
   });
   const statIfReadable = (child: Znode | undefined): object | null =>
     child !== undefined && view.may(child) ? statOf(child) : null;

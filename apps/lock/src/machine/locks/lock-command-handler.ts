@@ -14,7 +14,7 @@ import {
 } from '@quorate/codec-protobuf/lock';
 import { at, type ApplySink, type Stamp } from '@quorate/interface';
 import type { ForceReleasedEvent } from '../lock-event.ts';
-import { lockLimits } from '../lock-limits.ts';
+import { limitsSessions, lockLimits } from '../lock-limits.ts';
 import { memoryCosts, type MemoryBudget } from '../memory-budget.ts';
 import type { RefusalCode } from '../refusal.ts';
 import type { SessionRegistry, SessionEnd, SessionOwner } from '../sessions/session-registry.ts';
@@ -63,6 +63,7 @@ export class LockCommandHandler implements SessionOwner {
       const hold = lock.holdOf(session);
       return hold === undefined ? 'E_ALREADY_WAITING' : this.reenter(lock, hold, command, out);
     }
+    if ((sessionLocks?.claims ?? 0) >= lockLimits.sessionClaims && limitsSessions(stamp)) return 'E_TOO_MANY_CLAIMS';
     if (lock === undefined && table.size >= lockLimits.locks) return 'E_TOO_MANY_LOCKS';
     const free = lock === undefined || (lock.waits.length === 0 && lock.admits(mode));
     if (!free && !command.wait) return 'E_LOCK_HELD';

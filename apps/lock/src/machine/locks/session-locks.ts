@@ -12,6 +12,8 @@ export class SessionLocks implements SnapshotItem {
    * stored in snapshots.
    */
   readonly locks: Map<Lock, number> = new Map();
+  /** The sum of the numbers in `locks`. */
+  claims = 0;
   /** The most recently finished requests, oldest first. */
   private finished: readonly FinishedRequest[] = [];
   /**
@@ -31,6 +33,7 @@ export class SessionLocks implements SnapshotItem {
 
   /** Counts a grant or a wait that begins or ends. */
   count(lock: Lock, change: 1 | -1): void {
+    this.claims += change;
     const claims = (this.locks.get(lock) ?? 0) + change;
     if (claims === 0) this.locks.delete(lock);
     else this.locks.set(lock, claims);

@@ -1,7 +1,7 @@
 import type { ApplySink } from '@quorate/interface';
 import { permissions } from '../../jute/codes.ts';
 import { JuteReader } from '../../jute/jute-reader.ts';
-import { lockLimits } from '../lock-limits.ts';
+import { limitsSessions, lockLimits } from '../lock-limits.ts';
 import type { Outcome } from '../locks/lock-command-handler.ts';
 import type { LockTable } from '../locks/lock-table.ts';
 import type { RefusalCode } from '../refusal.ts';
@@ -15,6 +15,7 @@ import { isValidPath, parentOf, specialPaths } from './znode-path.ts';
 import type { ZnodeTree } from './znode-tree.ts';
 import type { ZnodeWrites } from './znode-writes.ts';
 import { treeCommandKinds } from './tree-commands.ts';
+import { treeLimits } from './tree-limits.ts';
 import type { Znode } from './znode.ts';
 
 const noBytes = new Uint8Array(0);
@@ -76,7 +77,9 @@ export class NodeLockHandler {
     const known = nodeOfRequest(tree, fields);
     if (known !== undefined) return stateOf(known);
     if (table.sessionLocks(session)?.isOver(request) === true) return 'E_REQUEST_OVER';
-    const { contenders } = queueOf(tree.get(path));
+    const parent = tree.get(path);
+    if ((parent?.childCount ?? 0) >= treeLimits.lockChildren && limitsSessions(tree.stamp)) return 'E_PATH';
+    const { contenders } = queueOf(parent);
     if (!fields.waits && contenders.some(({ isShared }) => !isShared || !fields.isShared)) return 'E_LOCK_HELD';
     if (contenders.length >= lockLimits.waiters) return 'E_TOO_MANY_WAITERS';
     if (this.nearest(path).owner !== 0) return 'E_PATH';

@@ -40,9 +40,9 @@ export class Quotas {
   admit(path: string, change: Usage): boolean {
     const quota = this.above(path);
     if (quota === undefined) return true;
-    if (exceeds(quota, change, hardLimits)) return false;
     const usage = usageAfter(quota, change);
-    if (exceeds(quota, change, softLimits)) this.tree.emit({ type: 'quota-exceeded', path: quota.path, ...usage });
+    if (exceeds(quota, change, usage, hardLimits)) return false;
+    if (exceeds(quota, change, usage, softLimits)) this.tree.emit({ type: 'quota-exceeded', path: quota.path, ...usage });
     this.note(quota, usage);
     return true;
   }
@@ -50,7 +50,7 @@ export class Quotas {
   /** True if a change at a path would exceed a hard limit. */
   refuses(path: string, change: Usage): boolean {
     const quota = this.above(path);
-    return quota !== undefined && exceeds(quota, change, hardLimits);
+    return quota !== undefined && exceeds(quota, change, usageAfter(quota, change), hardLimits);
   }
 
   /**
@@ -90,15 +90,15 @@ function quotaIn(mirror: Znode | undefined, path: string): Quota | undefined {
 }
 
 function usageAfter({ usage }: Quota, { count, bytes }: Usage): Usage {
-  return { count: Math.max(numberIn(usage, 'count'), 0) + count, bytes: Math.max(numberIn(usage, 'bytes'), 0) + bytes };
+  const parts = partsOf(usage);
+  return { count: Math.max(numberIn(parts, 'count'), 0) + count, bytes: Math.max(numberIn(parts, 'bytes'), 0) + bytes };
 }
 
 /** True if a change grows the usage beyond a limit. Shrinking is always allowed, even for a subtree that is over its limit. */
-function exceeds(quota: Quota, change: Usage, names: typeof softLimits): boolean {
-  const { count, bytes } = usageAfter(quota, change);
+function exceeds(quota: Quota, change: Usage, { count, bytes }: Usage, names: typeof softLimits): boolean {
   return (
-    (change.count > 0 && isBeyond(count, numberIn(quota.limits, names.count))) ||
-    (change.bytes > 0 && isBeyond(bytes, numberIn(quota.limits, names.bytes)))
+    (change.count > 0 && isBeyond(count, numberIn(partsOf(quota.limits), names.count))) ||
+    (change.bytes > 0 && isBeyond(bytes, numberIn(partsOf(quota.limits), names.bytes)))
   );
 }
 
@@ -106,9 +106,13 @@ function isBeyond(value: number, limit: number): boolean {
   return limit >= 0 && value > limit;
 }
 
-/** Reads a named number from quota data such as `count=5,bytes=-1=;countHardLimit=9`. Returns -1 if it is missing. */
-function numberIn({ data }: Znode, name: string): number {
-  const parts = (data && decodeText(data.subarray(0, 256)))?.split(/[,;]/u) ?? [];
+/** Splits quota data such as `count=5,bytes=-1=;countHardLimit=9`. */
+function partsOf({ data }: Znode): readonly string[] {
+  return (data && decodeText(data.subarray(0, 256)))?.replaceAll(';', ',').split(',') ?? [];
+}
+
+/** Returns the number with this name, or -1 if it is missing. */
+function numberIn(parts: readonly string[], name: string): number {
   const value = Number.parseInt(parts.find((part) => part.startsWith(`${name}=`))?.slice(name.length + 1) ?? '', 10);
   return Number.isSafeInteger(value) ? value : -1;
 }

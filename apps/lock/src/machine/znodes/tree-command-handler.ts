@@ -6,6 +6,7 @@ import { JuteReader } from '../../jute/jute-reader.ts';
 import { JuteWriter } from '../../jute/jute-writer.ts';
 import { beginReply, endReply, readIdentities } from '../../jute/records.ts';
 import type { Identity } from '../../jute/records.ts';
+import { limitsSessions } from '../lock-limits.ts';
 import type { MemoryBudget } from '../memory-budget.ts';
 import type { CopyOnWrite } from '../copy-on-write.ts';
 import type { SessionRegistry, SessionOwner } from '../sessions/session-registry.ts';
@@ -16,7 +17,7 @@ import { ZnodeWrites } from './znode-writes.ts';
 import type { WriteClient } from './znode-writes.ts';
 import { readConnect, replyAt, treeCommandKinds, verdicts } from './tree-commands.ts';
 import type { ConnectFields } from './tree-commands.ts';
-import { treeLimits } from './tree-limits.ts';
+import { treeLimits, weightOf } from './tree-limits.ts';
 import type { Znode } from './znode.ts';
 import { readMulti, readWrite } from './write-request.ts';
 
@@ -153,10 +154,13 @@ export class TreeCommandHandler implements SessionOwner {
   private reap(): boolean {
     const { stamp } = this.tree;
     const due: Znode[] = [];
+    let weight = 0;
     for (const node of this.tree.eachPerishable()) {
-      if (due.length === treeLimits.reaped) break;
+      if (weight >= treeLimits.reaped) break;
       const maxAgeMs = node.isContainer ? (node.created === 0 ? treeLimits.unusedContainerMs : -1) : node.ttlMs;
-      if (node.childCount === 0 && stamp.clusterMs - node.changedMs > maxAgeMs) due.push(node);
+      if (node.childCount > 0 || stamp.clusterMs - node.changedMs <= maxAgeMs) continue;
+      due.push(node);
+      weight += limitsSessions(stamp) ? weightOf(node.path.length) : 1;
     }
     for (const node of due) this.writes.remove(node);
     return true;

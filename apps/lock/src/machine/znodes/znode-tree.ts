@@ -91,6 +91,11 @@ export class ZnodeTree {
     return viewsOf(this.store, this.links.firstOwned.get(session) ?? noRow, Int.groupLinks);
   }
 
+  /** The weight of a session's ephemeral znodes, as `treeLimits.ephemerals` counts it. */
+  ownedWeight(session: number): number {
+    return this.links.ownedWeights.get(session) ?? 0;
+  }
+
   /** Must be called before each command. */
   begin(stamp: Stamp, out: ApplySink): void {
     this.stamp = stamp;

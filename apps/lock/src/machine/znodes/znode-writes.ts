@@ -2,6 +2,7 @@ import { anyVersion, createFlags, errorCodes, opCodes, permissions } from '../..
 import type { ErrorCode } from '../../jute/codes.ts';
 import type { JuteWriter } from '../../jute/jute-writer.ts';
 import { writeMultiEnd, writeMultiError, writeMultiHeader } from '../../jute/records.ts';
+import { limitsSessions } from '../lock-limits.ts';
 import type { MemoryBudget } from '../memory-budget.ts';
 import { allows, resolveAcl } from './acl.ts';
 import type { Caller } from './acl.ts';
@@ -9,7 +10,7 @@ import { aclMemory, znodeMemory } from './znode-memory.ts';
 import { isSpecial, isValidPath, parentOf, sequenceSuffix } from './znode-path.ts';
 import type { ZnodeTree } from './znode-tree.ts';
 import { Quotas } from './quotas.ts';
-import { treeLimits } from './tree-limits.ts';
+import { treeLimits, weightOf } from './tree-limits.ts';
 import type { ZnodeFields, Znode } from './znode.ts';
 import { hasTtl, isCreate } from './write-request.ts';
 import type { WriteRequest } from './write-request.ts';
@@ -76,6 +77,8 @@ export class ZnodeWrites {
     if (!isValidPath(fields.path)) return errorCodes.badArguments;
     if (tree.get(fields.path) !== undefined) return errorCodes.nodeExists;
     if (parent.owner !== 0) return errorCodes.noChildrenForEphemerals;
+    const weight = fields.owner === 0 ? 0 : tree.ownedWeight(fields.owner) + weightOf(fields.path.length);
+    if (weight > treeLimits.ephemerals && limitsSessions(tree.stamp)) return errorCodes.quotaExceeded;
     const bytes = fields.data?.length ?? 0;
     const isFull = tree.bytes > treeLimits.bytes || !this.budget.admits(znodeMemory(fields, fields.path.length, bytes));
     if (isFull || !quotas.admit(fields.path, { count: 1, bytes })) return errorCodes.quotaExceeded;

@@ -144,13 +144,12 @@ export function connectionList({ connections, options: { host } }: ProtocolServe
 
 /** Formats the response to `dump`. */
 export function ephemeralList({ tree }: ProtocolServer): string {
-  const owners = Array.from(tree.owners(), (session) =>
-    block(
-      `${hex(session)}:`,
-      Array.from(tree.ephemeralsOf(session), ({ path }) => path),
-    ),
-  );
-  return `ephemeral nodes dump:\nSessions with Ephemerals (${owners.length}):\n${owners.join('')}`;
+  const owners = [...tree.owners()];
+  const list = blocks(owners, (session) => [
+    `${hex(session)}:`,
+    Iterator.from(tree.ephemeralsOf(session)).map(({ path }) => path),
+  ]);
+  return `ephemeral nodes dump:\nSessions with Ephemerals (${owners.length}):\n${list}`;
 }
 
 /** Formats the response to `wchs`. */
@@ -160,31 +159,31 @@ export function watchSummary(server: ProtocolServer): string {
 
 /** Formats the response to `wchc`. */
 export function watchesBySession(server: ProtocolServer): string {
-  return `${watchers(server)
-    .map(({ session, watched = [] }) =>
-      block(
-        hex(session),
-        Array.from(watched, ({ path }) => path),
-      ),
-    )
-    .join('')}\n`;
+  return `${blocks(watchers(server), ({ session, watched = [] }) => [hex(session), Array.from(watched, ({ path }) => path)])}\n`;
 }
 
 /** Formats the response to `wchp`. */
 export function watchesByPath({ watches }: ProtocolServer): string {
-  const blocks = Array.from(watches.byPath, ([path, all]) =>
-    block(
-      path,
-      Array.from(all.keys(), ({ session }) => hex(session)),
-    ),
-  );
-  return `${blocks.join('')}\n`;
+  return `${blocks(watches.byPath, ([path, all]) => [path, Array.from(all.keys(), ({ session }) => hex(session))])}\n`;
 }
+
+const maxListLength = 4 * 1024 * 1024;
 
 function watchers({ connections }: ProtocolServer): readonly Connection[] {
   return [...connections].filter(({ watched }) => (watched?.size ?? 0) > 0);
 }
 
-function block(title: string, items: readonly string[]): string {
-  return `${title}\n${items.map((item) => `\t${item}\n`).join('')}`;
+/** Formats a title and its items for each group. All paths together can exceed the heap and V8's longest string, so the list is limited. */
+function blocks<T>(groups: Iterable<T>, describe: (group: T) => readonly [title: string, items: Iterable<string>]): string {
+  let text = '';
+  for (const group of groups) {
+    const [title, items] = describe(group);
+    text += `${title}\n`;
+    for (const item of items) {
+      if (text.length > maxListLength)
+        return `${text}The rest is left out, because the list exceeds ${maxListLength} characters.\n`;
+      text += `\t${item}\n`;
+    }
+  }
+  return text;
 }

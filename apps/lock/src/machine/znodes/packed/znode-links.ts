@@ -1,3 +1,4 @@
+import { weightOf } from '../tree-limits.ts';
 import { doubled, Flag, Int, Long, noRow } from './znode-rows.ts';
 import type { ZnodeRows, Row } from './znode-rows.ts';
 import type { ZnodeStore } from './znode-store.ts';
@@ -13,6 +14,8 @@ export class ZnodeLinks {
   firstPerishable: Row = noRow;
   /** The first ephemeral znode of each session that has one. */
   readonly firstOwned: Map<number, Row> = new Map();
+  /** The weight of those sessions' ephemeral znodes. */
+  readonly ownedWeights: Map<number, number> = new Map();
   private readonly store: ZnodeStore;
   private readonly rows: ZnodeRows;
   /** All rows by `Int.position`, with `noRow` for those that were unlinked. */
@@ -76,7 +79,13 @@ export class ZnodeLinks {
     const { rows } = this;
     const parent = rows.int(row, Int.parent);
     this.size += change;
-    if (rows.long(row, Long.owner) !== 0) this.ephemeralCount += change;
+    const owner = rows.long(row, Long.owner);
+    if (owner !== 0) {
+      this.ephemeralCount += change;
+      const weight = (this.ownedWeights.get(owner) ?? 0) + change * weightOf(rows.int(row, Int.pathLength));
+      if (weight === 0) this.ownedWeights.delete(owner);
+      else this.ownedWeights.set(owner, weight);
+    }
     if (parent !== noRow) rows.addInt(parent, Int.childCount, change);
     this.countAbove(row, change, change * rows.int(row, Int.dataBytes));
   }
