@@ -131,3 +131,12 @@ it('long keys do not lengthen the lines of a snapshot', () => {
   for (let line = reader.next(Infinity); line !== undefined; line = reader.next(Infinity)) lengths.push(line.length);
   expect(Math.max(...lengths)).toBeLessThan(21_000);
 });
+
+it('the deletions from several maps share the room in a patch', () => {
+  const state = { maps: [mapOf(4000), mapOf(4000)] };
+  const remove = ({ maps }: typeof state): void => {
+    for (const map of maps) for (let i = 0; i < 1500; i++) map[`k${i}`] = undefined;
+  };
+  const writes = recordWrites(state, directStore, remove, undefined, undefined, { patchBytes: 60_000 });
+  expect(JSON.stringify(writes).length).toBeLessThan(60_000);
+});
