@@ -39,7 +39,7 @@ class Detector<Peer> implements FailureDetector<Peer> {
   /** The peers that are trusted. */
   readonly #trusted = new DeadlineHeap<Watched<Peer>>();
   /** The peers that are suspected, the longest suspected first. */
-  readonly #suspected = new Set<Watched<Peer>>();
+  readonly #suspected = new Set<Peer>();
   readonly #clock = createRunClock();
   #stalls = 0;
 
@@ -101,7 +101,7 @@ class Detector<Peer> implements FailureDetector<Peer> {
     if (one === undefined) return;
     this.#watched.delete(peer);
     if (one.status === 'trust') this.#trusted.remove(one);
-    else this.#suspected.delete(one);
+    else this.#suspected.delete(peer);
   }
 
   suspicion(peer: Peer, nowMs: number): number | undefined {
@@ -123,7 +123,7 @@ class Detector<Peer> implements FailureDetector<Peer> {
 
   expired(nowMs: number): readonly Peer[] {
     this.#advance(nowMs);
-    return Array.from(this.#suspected, ({ peer }) => peer);
+    return [...this.#suspected];
   }
 
   get nextDeadlineMs(): number {
@@ -143,14 +143,14 @@ class Detector<Peer> implements FailureDetector<Peer> {
     for (let first = this.#trusted.first(); first !== undefined && first.deadline <= now; first = this.#trusted.first()) {
       this.#trusted.remove(first);
       first.status = 'suspect';
-      this.#suspected.add(first);
+      this.#suspected.add(first.peer);
       this.#report(first, this.#clock.toHost(first.deadline));
     }
     return now;
   }
 
   #restore(one: Watched<Peer>, atMs: number): void {
-    this.#suspected.delete(one);
+    this.#suspected.delete(one.peer);
     one.status = 'trust';
     this.#trusted.add(one);
     this.#report(one, atMs);
