@@ -55,8 +55,8 @@ export interface EtcdServiceOptions {
   readonly observe: (path: string, code: number) => void;
 }
 
-/** A unary call. `principal` is set once its credentials have been verified. */
-export type UserCall = RpcCall & { principal?: Principal | undefined };
+/** A unary call. `principal` is set once its credentials have been verified, and `hasTakenEffect` if it can still fail after its write. */
+export type UserCall = RpcCall & { principal?: Principal | undefined; hasTakenEffect?: boolean };
 
 /** Receives the body of a state machine reply and its revision. */
 export type QueryBodyCallback = (body: Uint8Array, revision: number) => void;

@@ -74,6 +74,14 @@ export const storeErrors: Readonly<Record<Exclude<Status, typeof Status.ok>, Rpc
   [Status.authNotEnabled]: etcdError(Code.failedPrecondition, 'authentication is not enabled'),
   [Status.authFailed]: etcdError(Code.invalidArgument, 'authentication failed, invalid user ID or password'),
   [Status.invalidAuthChange]: etcdError(Code.invalidArgument, 'invalid auth management'),
+  [Status.writeReadsTooMuch]: rpcStatus(
+    Code.resourceExhausted,
+    'E_TOO_LARGE: nothing was changed, because the response would exceed 512 MiB. Omit prev_kv, or use smaller ranges.',
+  ),
+  [Status.tooManyEntries]: rpcStatus(
+    Code.resourceExhausted,
+    'E_TOO_LARGE: the store allows 4,000,000 leases with as many keys each, 65,536 users and 65,536 roles. Delete some first.',
+  ),
 };
 
 const byCode: Partial<Record<ConsensusErrorCode, RpcStatus>> = {
@@ -107,7 +115,16 @@ export function consensusFailure(error: ConsensusError, clientDeadlinePassed: bo
   if (error.code === 'E_TIMEOUT' && clientDeadlinePassed) return etcdErrors.deadline;
   // The command may still take effect, so report a timeout after a leader failure, which clients treat as an unknown outcome.
   if (error.code === 'E_NOT_LEADER' && error.outcome === 'unknown') return etcdErrors.leaderLost;
-  return byCode[error.code] ?? rpcStatus(Code.unknown, error.message);
+  const failure = byCode[error.code] ?? rpcStatus(Code.unknown, error.message);
+  return error.outcome === 'unknown' ? asUnknownOutcome(failure) : failure;
+}
+
+const unknownOutcomes: ReadonlySet<number> = new Set([Code.unavailable, Code.deadlineExceeded, Code.canceled]);
+
+/** Returns the error for a write that may have taken effect. Clients take all other errors to mean that it has not. */
+export function asUnknownOutcome(failure: RpcStatus): RpcStatus {
+  if (unknownOutcomes.has(failure.code) && failure !== etcdErrors.noLeader) return failure;
+  return rpcStatus(Code.unavailable, `the write may have taken effect, but its call failed: ${failure.text}`);
 }
 
 /** The error for a call from a web page whose origin is not listed in `--cors`. */

@@ -19,7 +19,7 @@ import { Credentials } from './auth/credentials.ts';
 import { closedListener } from './auth/login-gate.ts';
 import { BackgroundTasks } from './background-tasks.ts';
 import type { MemberContext, QueryBodyCallback, UserCall } from './context.ts';
-import { consensusFailure, etcdErrors, storeErrors, storeFailure } from './etcd-errors.ts';
+import { asUnknownOutcome, consensusFailure, etcdErrors, storeErrors, storeFailure } from './etcd-errors.ts';
 import { defaultEtcdSettings } from './etcd-settings.ts';
 import type { EtcdSettings } from './etcd-settings.ts';
 import { FairShare } from './fair-share.ts';
@@ -135,6 +135,7 @@ export class EtcdService implements ApiContext {
     const answered: Done = (error, reply) => {
       this.space.release(reserved);
       this.fairShare.count(socket, -bytes);
+      if (reply?.[0] === Status.answerTooLarge) call.hasTakenEffect = true;
       if (done === undefined) this.finish(call, error, reply);
       else done(error, reply);
     };
@@ -208,8 +209,8 @@ export class EtcdService implements ApiContext {
     stream.send([this.header.sharedFramePrefix(revision, bytes), ...chunks]);
   }
 
-  fail(call: RpcCall, failure: RpcStatus): void {
-    call.failure = failure;
+  fail(call: UserCall, failure: RpcStatus): void {
+    call.failure = call.hasTakenEffect === true ? asUnknownOutcome(failure) : failure;
     this.complete(call);
   }
 
@@ -270,6 +271,9 @@ export class EtcdService implements ApiContext {
   finish(call: RpcCall, error: ConsensusError | undefined, reply: Uint8Array | undefined): void {
     if (error !== undefined || reply === undefined) {
       const late = this.options.host.monotonicMs() >= call.deadlineMs;
+      // etcd reports a timeout, after which the client must assume that the write may still take effect.
+      if (error?.code === 'E_NO_LEADER' && error.outcome === 'not-applied' && !late && writeMethods.has(call.path))
+        return this.fail(call, etcdErrors.noLeader);
       return this.fail(call, error === undefined ? etcdErrors.timedOut : consensusFailure(error, late));
     }
     const failure = storeFailure(replyStatus(reply));

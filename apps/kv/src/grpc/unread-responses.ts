@@ -21,14 +21,19 @@ export class UnreadResponses<Connection> {
    */
   sent(connection: Connection, bytes: number): boolean {
     if (bytes < shortBytes) return false;
-    this.count(connection, bytes);
+    this.count(connection, this.counted(bytes));
     while (this.bytes > this.maxBytes) this.closeLargest();
     return true;
   }
 
   /** Called when the client has read the response or cancelled the call. */
   read(connection: Connection, bytes: number): void {
-    if (this.bytesOf.has(connection)) this.count(connection, -bytes);
+    if (this.bytesOf.has(connection)) this.count(connection, -this.counted(bytes));
+  }
+
+  // One response of any size fits, or a client that reads it at once would lose its connection and all other calls on it.
+  private counted(bytes: number): number {
+    return Math.min(bytes, Math.ceil(0.75 * this.maxBytes));
   }
 
   private count(connection: Connection, bytes: number): void {

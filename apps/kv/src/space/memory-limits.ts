@@ -24,7 +24,8 @@ export function memoryLimits(memory: ProcessMemory): MemoryLimits {
   const store = stateLimit(memory);
   return {
     storeBytes: store.totalBytes,
-    storeHeapBytes: store.heapBytes,
+    // This allows 71 million keys. One command may list them all in an array, and V8 cannot grow one to twice that length.
+    storeHeapBytes: Math.min(store.heapBytes, 8192 * mib),
     watcherHeapBytes: Math.floor(heap * 0.15),
     streams: Math.max(16, Math.floor((heap * 0.1) / streamBytes)),
     connections: Math.max(16, Math.floor((total * 0.1) / connectionBytes)),

@@ -16,20 +16,21 @@ import { PutDecoder } from './encoding/put-decoder.ts';
 import { RangeDecoder } from './encoding/range-decoder.ts';
 import { ReplySlab } from './encoding/reply-slab.ts';
 import { encodeReply, wholeReply } from './encoding/reply.ts';
-import { deleteLeasedKeys, leaseToEnd } from './leases/lease-commands.ts';
+import { deleteLeasedKeys, leaseToEnd, timeToLive } from './leases/lease-commands.ts';
 import { LeaseExpiry } from './leases/lease-expiry.ts';
+import { storeLimits, type StoreLimits } from './limits.ts';
 import { Method, needsVersion2 } from './method.ts';
 import { MvccStore } from './mvcc/mvcc-store.ts';
 import { decodeJump, RevisionJump } from './mvcc/revision-jump.ts';
 import { checkAlarms, takesSpace } from './operations/alarms.ts';
 import type { OpResult } from './operations/op-result.ts';
-import { encodeOutcome } from './operations/operation.ts';
+import { encodeOutcome, isOutcome } from './operations/operation.ts';
 import type { Outcome } from './operations/operation.ts';
 import { checkRevision, range, rangeOfKey } from './operations/range.ts';
 import { StreamedReply, type QuerySteps } from './operations/streamed-reply.ts';
 import { tableCommands, tableQueries } from './operations/table-operations.ts';
 import { checkTxn, isReadOnly, maxTxnOperations } from './operations/txn-check.ts';
-import { checkPutState, deleteRange, put, runTxn } from './operations/txn.ts';
+import { checkPutState, put, runDeletion, runTxn } from './operations/txn.ts';
 import { isWide } from './operations/wide-txn.ts';
 import { snapshotSource } from './snapshot/snapshot-source.ts';
 import { snapshotTarget } from './snapshot/snapshot-target.ts';
@@ -44,8 +45,9 @@ const writeMethods: ReadonlySet<number> = new Set([
   Method.leaseRevoke,
   Method.leaseExpire,
 ]);
-const otherMethods: ReadonlySet<number> = new Set([...writeMethods, Method.asUser, Method.recover]);
+const otherMethods: ReadonlySet<number> = new Set([...writeMethods, Method.asUser, Method.recover, Method.leaseTimeToLive]);
 const recoveryVersion = 4;
+const limitsVersion = 4;
 
 // The number of steps that run synchronously, which is enough for most commands and queries. Longer ones continue in later turns.
 const synchronousSteps = 4;
@@ -93,13 +95,15 @@ export class StoreMachine implements KvStateMachine {
   readonly name = 'kv';
   /**
    * Version 2 added leases, alarms and users. Version 3 added txns of more than 128 operations, and keeps the snapshot format of
-   * version 2. Version 4 added the jump of the revision after a recovery.
+   * version 2. Version 4 added the jump of the revision after a recovery, and the limits of limits.ts.
    */
   readonly version = 4;
   /** Listeners that are called after each write command, and when a snapshot has replaced the store. */
   readonly onChange: Set<() => void> = new Set();
   /** The current state. Installing a snapshot replaces the object. */
   store: MvccStore;
+  /** Only tests lower these. */
+  limits: StoreLimits = storeLimits;
   private tenure: Tenure | undefined;
   private expiry: LeaseExpiry | undefined;
   private readonly stepSize: StepSize;
@@ -116,6 +120,7 @@ export class StoreMachine implements KvStateMachine {
   apply(bytes: Uint8Array, stamp: Stamp, out: ApplySink): void {
     const { store } = this;
     if ((stamp.version ?? 1) > 1) store.version = 2;
+    store.limits = (stamp.version ?? 1) >= limitsVersion ? this.limits : undefined;
     store.revisionTimes.advance(store.revision, stamp.clusterMs);
     const jump =
       bytes[0] === Method.recover && (stamp.version ?? 1) >= recoveryVersion ? decodeJump(bytes.subarray(1)) : undefined;
@@ -138,6 +143,8 @@ export class StoreMachine implements KvStateMachine {
       case Method.leaseRevoke:
       case Method.leaseExpire:
         return runSteps(this.endLease(command, out), out);
+      case Method.leaseTimeToLive:
+        return out.awaited ? runSteps(this.change(timeToLive(store, command.subarray(1), stamp), out), out) : undefined;
       default:
         return this.reply(out, tableCommands[command[0] ?? 0]?.(store, command.subarray(1), stamp) ?? Status.unknownMethod);
     }
@@ -152,7 +159,7 @@ export class StoreMachine implements KvStateMachine {
     const found = this.find(request);
     if (found instanceof Uint8Array) return found;
     const result = finish(found);
-    if (typeof result === 'number') return encodeReply(result, store.revision);
+    if (isOutcome(result)) return encodeOutcome(store.revision, result);
     return finish(wholeReply(store.pace, store.revision, result));
   }
 
@@ -164,7 +171,7 @@ export class StoreMachine implements KvStateMachine {
       const step = found.next();
       if (step.done !== true) continue;
       const { value } = step;
-      if (typeof value === 'number') return encodeReply(value, store.revision);
+      if (isOutcome(value)) return encodeOutcome(store.revision, value);
       return value.bytes <= store.pace.bytes
         ? encodeReply(Status.ok, store.revision, value)
         : new StreamedReply(store, asSteps(value));
@@ -242,7 +249,7 @@ export class StoreMachine implements KvStateMachine {
     const request = DeleteRangeRequest.decode(bytes);
     if (request === undefined) return this.reply(out, Status.malformed);
     if (request.key.length === 0) return this.reply(out, Status.keyEmpty);
-    return runSteps(this.change(deleteRange(this.store, request), out), out);
+    return runSteps(this.change(runDeletion(this.store, request), out), out);
   }
 
   private txn(bytes: Uint8Array, { version = 1 }: Stamp, out: ApplySink): void {
@@ -275,7 +282,7 @@ export class StoreMachine implements KvStateMachine {
     const { store } = this;
     store.begin();
     const result = yield* steps;
-    if (typeof result === 'number') return this.reply(out, result);
+    if (isOutcome(result)) return this.reply(out, result);
     const { pace, visible } = store;
     const isSmall = result.bytes <= pace.bytes;
     const reply = !out.awaited
@@ -313,8 +320,10 @@ export class StoreMachine implements KvStateMachine {
         return this.findRange(request);
       case Method.txnQuery:
         return this.findByTxn(request.subarray(1));
-      default:
-        return encodeOutcome(store.revision, tableQueries[request[0] ?? 0]?.(store, request.subarray(1)) ?? Status.unknownMethod);
+      default: {
+        const found = tableQueries[request[0] ?? 0]?.(store, request.subarray(1)) ?? Status.unknownMethod;
+        return isOutcome(found) ? encodeOutcome(store.revision, found) : found;
+      }
     }
   }
 

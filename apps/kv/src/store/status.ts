@@ -15,6 +15,7 @@ export const Status = {
   duplicateKey: 9,
   invalidSort: 10,
   malformed: 11,
+  /** The reply did not fit. A command with this status has taken effect. */
   answerTooLarge: 12,
   unknownMethod: 13,
   leaseExists: 14,
@@ -37,6 +38,10 @@ export const Status = {
   authNotEnabled: 31,
   authFailed: 32,
   invalidAuthChange: 33,
+  /** The command changed nothing, because its reply would be too large. */
+  writeReadsTooMuch: 34,
+  /** The command changed nothing, because there are too many leases, keys of its lease, users or roles. */
+  tooManyEntries: 35,
 } as const;
 
 /** One of the numbers of {@link Status}. */

@@ -83,7 +83,7 @@ test.each([
   ['E_STOPPED', 14, 'etcdserver: server stopped'],
 ] as const)('answers %s with code %i', async (code, expected, text) => {
   await open();
-  server.replica.failure = new ConsensusError(code, 'made up', 'unknown');
+  server.replica.failure = new ConsensusError(code, 'made up', expected === 14 ? 'unknown' : 'not-applied');
   expect(failed(await client.put('a'))).toEqual([expected, text]);
 });
 

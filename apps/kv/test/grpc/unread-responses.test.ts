@@ -19,3 +19,15 @@ test('the connection with the most unread bytes is closed once the total exceeds
   unread.sent('c', 10_000);
   expect(ended).toEqual(['a', 'b']);
 });
+
+test('one response above the limit may be unread, but not two', () => {
+  const ended: string[] = [];
+  const unread = new UnreadResponses<string>(100_000, (name) => void ended.push(name));
+  unread.sent('a', 500_000);
+  unread.sent('a', 10_000);
+  unread.read('a', 500_000);
+  unread.sent('b', 500_000);
+  expect(ended).toEqual([]);
+  unread.sent('c', 500_000);
+  expect(ended).toEqual(['b']);
+});

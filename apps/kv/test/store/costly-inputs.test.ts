@@ -115,6 +115,24 @@ test('the users of a role share its intervals, and permissions of several roles 
   expect([permissionsOf('odd').reads(keyOf(999)), permissionsOf('odd').reads(keyOf(998)), reads]).toEqual([true, false, 0]);
 });
 
+test('the check of a stored key agrees with that of a requested key', () => {
+  const auth = new AuthTable();
+  const grant = (key: string, end: string, permType: number) => ({ key: Buffer.from(key), rangeEnd: Buffer.from(end), permType });
+  const { READ, WRITE, READWRITE } = etcd.PermissionType;
+  auth.roles.set('one', {
+    name: 'one',
+    permissions: [grant('a', '', READ), grant('b', 'bb', READWRITE), grant('d', '\0', WRITE)],
+  });
+  auth.roles.set('two', { name: 'two', permissions: [grant('ba', 'c', READ)] });
+  const permissions = new UserPermissions(auth, etcd.StoredUser.create({ roles: ['one', 'two'] }));
+  for (const text of ['\0', 'a', 'a\0', 'aa', 'b', 'ba', 'bb', 'bbb', 'c', 'd', 'ÿ']) {
+    const key = Buffer.from(text);
+    const stored = { keySource: Buffer.from(`x${text}b`), keyStart: 1, keyBytes: key.length };
+    const found = [permissions.has('readable', stored), permissions.has('writable', stored)];
+    expect(found, text).toEqual([permissions.reads(key), permissions.writes(key)]);
+  }
+});
+
 test('the keys of a lease are checked once each, and an unwritable one blocks as long as it is attached', () => {
   const [leases, passed] = [new LeaseTable(), new WeakMap<object, number>()];
   const isOwn = vi.fn<(key: number) => boolean>((key) => key !== 9999);

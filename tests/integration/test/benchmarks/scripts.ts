@@ -16,6 +16,8 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   'apps/health/bench/consul.bench.mjs': { rival: software.consul, args: '--rounds 1 --seconds 0.2 --warm-up 100' },
   'apps/health/bench/redis-failover.bench.mjs': { args: '--trials 1 --systems sentinel,raft --faults kill,requested' },
   'apps/kv/bench/capacity.bench.mjs': { nodeFlags: ['--expose-gc'], args: '--keys 2000' },
+  'apps/kv/bench/long-turns.bench.mjs': { args: '--size 1000' },
+  'apps/kv/bench/pages.bench.mjs': { args: '--keys 2000 --limit 10 --pages 20' },
   'apps/table/bench/dynalite.bench.mjs': {
     rival: async () => join(await software.dynalite(), 'node_modules/dynalite/cli.js'),
     args: '--rounds 1 --seconds 0.05 --warm-up 100',

@@ -7,9 +7,9 @@ import type { AuthContext } from './credentials.ts';
 /** Checks the permissions of a stream's user. */
 export interface StreamUser {
   /** Authorizes one request. The stream's later messages wait until the check is done. */
-  check(rule: PermissionRule, done: (refusal: RpcStatus | undefined) => void): void;
+  readonly check: (rule: PermissionRule, done: (refusal: RpcStatus | undefined) => void) => void;
   /** False if what `rule` allowed earlier is forbidden now. It is asked again only after users or roles have changed. */
-  isStillAllowed(rule: PermissionRule): boolean;
+  readonly isStillAllowed: (rule: PermissionRule) => boolean;
 }
 
 /**

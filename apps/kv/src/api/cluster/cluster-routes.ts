@@ -14,7 +14,7 @@ import { peerUrlsOf } from '@quorate/server/service';
 import type { RpcCall } from '../../grpc/rpc-server.ts';
 import { Code, rpcStatus } from '../../grpc/rpc-status.ts';
 import { Method } from '../../store/method.ts';
-import type { MemberContext, RouteContext } from '../context.ts';
+import type { MemberContext, RouteContext, UserCall } from '../context.ts';
 import { consensusFailure, etcdErrors } from '../etcd-errors.ts';
 import { forRootAfterCatchUp, forUsers } from '../route.ts';
 import type { AuthRouteContext, Route } from '../route.ts';
@@ -104,11 +104,12 @@ function listOf(members: Member[]): Uint8Array {
   return MemberListResponse.encode(MemberListResponse.create({ members }));
 }
 
-function change(service: RouteContext, call: RpcCall, request: MemberRequest, encode: typeof listOf): void {
+function change(service: RouteContext, call: UserCall, request: MemberRequest, encode: typeof listOf): void {
   const { replica } = service.options;
   if (replica.changeMembers === undefined)
     return service.fail(call, rpcStatus(Code.unimplemented, 'this replica does not support membership changes'));
   return replica.changeMembers(request, service.deadlineOf(call), (error) => {
+    call.hasTakenEffect = error === undefined;
     if (error === undefined) withMembers(service, call, 'local', encode);
     else service.fail(call, error.outcome === 'unknown' ? etcdErrors.timedOut : consensusFailure(error, false));
   });

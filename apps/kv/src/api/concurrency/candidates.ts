@@ -23,7 +23,7 @@ import type { RequestedKeys } from '../../store/key-interval.ts';
 import { encoded } from '../../store/operations/operation.ts';
 import type { WatchStream } from '../../store/watch/watch-stream.ts';
 import type { CallHandler, MemberContext } from '../context.ts';
-import { etcdErrors } from '../etcd-errors.ts';
+import { asUnknownOutcome, etcdErrors } from '../etcd-errors.ts';
 import { callLocally, catchUp } from '../local-call.ts';
 import type { LocalCaller } from '../local-call.ts';
 import type { AuthRouteContext, SingleRequestCall } from '../route.ts';
@@ -140,8 +140,8 @@ export async function becomeFirst(
       );
     }
   } catch (error) {
-    await withdraw(service, caller, { key, written, predecessor, isOwn: entered.succeeded });
-    throw error;
+    const isUndone = await withdraw(service, caller, { key, written, predecessor, isOwn: entered.succeeded });
+    throw isUndone ? error : new RpcError(asUnknownOutcome(statusOf(error)));
   }
   // The earlier call has deleted the key meanwhile, so join the queue again.
   return becomeFirst(call, { ...request, lease });
@@ -166,23 +166,25 @@ interface Withdrawal {
 }
 
 /**
- * Deletes the key of a failed call, and resolves after the first attempt. It keeps retrying while the member is overloaded or has
- * no leader, because the key would block all later candidates.
+ * Deletes the key of a failed call, and resolves after the first attempt: with false if a write of the call may remain. It keeps
+ * retrying while the member is overloaded or has no leader, because the key would block all later candidates.
  */
-async function withdraw(service: MemberContext & CallHandler, caller: LocalCaller, withdrawal: Withdrawal): Promise<void> {
+async function withdraw(service: MemberContext & CallHandler, caller: LocalCaller, withdrawal: Withdrawal): Promise<boolean> {
   const { key, written, predecessor, isOwn } = withdrawal;
   const { host } = service.options;
-  if (written === 0 || (!isOwn && predecessor === undefined)) return;
+  if (written === 0 || (!isOwn && predecessor === undefined)) return written === 0;
   const compare = [Compare.create({ key, target: CompareTarget.MOD_OF, modRevision: written })];
   if (!isOwn && predecessor !== undefined) compare.push(...createdAt(predecessor.key, predecessor.createRevision));
   try {
     await transact(service, caller, { compare, success: [deleteOp(key)] });
+    return true;
   } catch (error) {
     const failure = statusOf(error);
-    if (service.stopping || (failure.code !== Code.unavailable && failure !== etcdErrors.tooManyRequests)) return;
+    if (service.stopping || (failure.code !== Code.unavailable && failure !== etcdErrors.tooManyRequests)) return false;
     // By the time of the retry, the client may have repeated its call and acquired the lock.
     const later = { ...withdrawal, isOwn: false };
     host.at(host.monotonicMs() + service.settings.electionTimeoutMs / 4, () => void withdraw(service, caller, later));
+    return false;
   }
 }
 

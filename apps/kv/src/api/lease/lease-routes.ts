@@ -9,6 +9,7 @@ import {
 } from '@quorate/codec-protobuf/etcd';
 import type { RpcCall } from '../../grpc/rpc-server.ts';
 import { writesLease } from '../../store/auth/authorize.ts';
+import { varintEnd } from '../../store/encoding/protobuf.ts';
 import { replyHeadBytes, replyRevision, replyStatus } from '../../store/encoding/reply.ts';
 import { maxExtensionMs } from '../../store/leases/lease-expiry.ts';
 import { Method, withMethod } from '../../store/method.ts';
@@ -25,6 +26,8 @@ import type { RenewalBatcher, RenewalCallback } from './renewal-batcher.ts';
 export interface KeepAliveContext extends AuthRouteContext {
   readonly renewals: RenewalBatcher;
 }
+
+const keysTag = 0x2a;
 
 export const leaseRoutes: Readonly<Record<string, Route>> = {
   LeaseGrant: unary(LeaseGrantRequest, grant),
@@ -51,9 +54,13 @@ function timeToLive(service: RouteContext, call: RpcCall, { ID }: LeaseTimeToLiv
     const { leases } = service.store;
     const excessMs = leases.extendedMs - (leases.get(ID)?.renewedMs ?? Infinity) - maxExtensionMs;
     if (excessMs <= 0 || reply === undefined || replyStatus(reply) !== Status.ok) return service.finish(call, error, reply);
-    const response = LeaseTimeToLiveResponse.decode(reply.subarray(replyHeadBytes));
+    // The keys come last, and may be more than a decoder accepts.
+    let keysStart = replyHeadBytes;
+    while (keysStart < reply.length && reply[keysStart] !== keysTag) keysStart = varintEnd(reply, keysStart + 1);
+    const response = LeaseTimeToLiveResponse.decode(reply.subarray(replyHeadBytes, keysStart));
     const TTL = Math.max(0, (response?.TTL ?? 0) - Math.ceil(excessMs / 1000));
-    return service.succeed(call, replyRevision(reply), encoded(LeaseTimeToLiveResponse, { ...response, TTL }));
+    const head = encoded(LeaseTimeToLiveResponse, { ...response, TTL });
+    return service.succeed(call, replyRevision(reply), Buffer.concat([head, reply.subarray(keysStart)]));
   });
 }
 

@@ -69,9 +69,10 @@ function addToken({ auth }: MvccStore, token: StoredToken): Status {
   return Status.ok;
 }
 
-function addUser({ auth }: MvccStore, { name, hashedPassword, options }: AuthUserAddRequest): Status {
+function addUser({ auth, limits }: MvccStore, { name, hashedPassword, options }: AuthUserAddRequest): Status {
   if (name === '') return Status.userEmpty;
   if (auth.users.has(name)) return Status.userExists;
+  if (auth.users.size >= (limits?.names ?? Infinity)) return Status.tooManyEntries;
   return setUser(auth, {
     name,
     passwordHash: hashedPassword,
@@ -110,15 +111,16 @@ function revokeRole({ auth }: MvccStore, { name, role }: AuthUserRevokeRoleReque
   return user.roles.includes(role) ? setUser(auth, without(user, role)) : Status.roleNotGranted;
 }
 
-function addRole({ auth }: MvccStore, { name }: AuthRoleAddRequest): Status {
+function addRole({ auth, limits }: MvccStore, { name }: AuthRoleAddRequest): Status {
   if (name === '') return Status.roleEmpty;
-  return auth.roles.has(name) ? Status.roleExists : setRole(auth, { name, permissions: [] });
+  if (auth.roles.has(name)) return Status.roleExists;
+  return auth.roles.size >= (limits?.names ?? Infinity) ? Status.tooManyEntries : setRole(auth, { name, permissions: [] });
 }
 
 function deleteRole({ auth }: MvccStore, { role }: AuthRoleDeleteRequest): Status {
   if (auth.enabled && role === rootName) return Status.invalidAuthChange;
   if (!auth.roles.delete(role)) return Status.roleNotFound;
-  for (const user of auth.users.values()) auth.users.set(user.name, without(user, role));
+  for (const user of auth.users.values()) if (user.roles.includes(role)) auth.users.set(user.name, without(user, role));
   return changed(auth);
 }
 

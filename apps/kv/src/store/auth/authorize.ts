@@ -12,6 +12,7 @@ import type { MessageType, RequestOp } from '@quorate/codec-protobuf/etcd';
 import { decodeTxn } from '../encoding/decode-txn.ts';
 import { Method } from '../method.ts';
 import type { MvccStore } from '../mvcc/mvcc-store.ts';
+import type { KeyId } from '../mvcc/row-layout.ts';
 import { Status } from '../status.ts';
 import { checkPermissions } from './user-permissions.ts';
 import type { UserPermissions } from './user-permissions.ts';
@@ -49,11 +50,11 @@ export function authorize(store: MvccStore, bytes: Uint8Array): Uint8Array | Sta
  * keys.
  */
 export function writesLease(store: MvccStore, permissions: UserPermissions, id: bigint): boolean {
-  return store.leases.everyKey(id, (key) => permissions.writes(store.histories.keyView(key)), permissions.writableLeaseKeys);
-}
-
-function readsLease(store: MvccStore, permissions: UserPermissions, id: bigint): boolean {
-  return store.versionsOfLease(id).every(({ keyView }) => permissions.reads(keyView));
+  return store.leases.everyKey(
+    id,
+    (key) => permissions.has('writable', store.histories.locate(key)),
+    permissions.writableLeaseKeys,
+  );
 }
 
 // Decides on a request of a user who is not root. Any method that is not listed here is denied.
@@ -68,6 +69,7 @@ function permits(store: MvccStore, permissions: UserPermissions, request: Uint8A
     const leases = new Set<bigint>();
     return permitsOperation(permissions, operation, leases) && [...leases].every((id) => writesLease(store, permissions, id));
   };
+  const reads = (key: KeyId): boolean => permissions.has('readable', store.histories.locate(key));
   switch (request[0] ?? 0) {
     case Method.put:
       return holds(PutRequest, (requestPut) => may({ requestPut }));
@@ -83,9 +85,9 @@ function permits(store: MvccStore, permissions: UserPermissions, request: Uint8A
     case Method.leaseRevoke:
       return holds(LeaseRevokeRequest, ({ ID }) => writesLease(store, permissions, ID));
     case Method.leaseTimeToLive:
-      return holds(LeaseTimeToLiveRequest, ({ ID, keys }) => !keys || readsLease(store, permissions, ID));
+      return holds(LeaseTimeToLiveRequest, ({ ID, keys }) => !keys || [...store.leases.keysOf(ID)].every(reads));
     case Method.leasesQuery:
-      return [...store.leases.all()].every(({ id }) => readsLease(store, permissions, id));
+      return store.leases.everyLeasedKey(reads);
     case Method.userQuery:
       return holds(AuthUserGetRequest, ({ name }) => name === permissions.user.name);
     case Method.roleQuery:

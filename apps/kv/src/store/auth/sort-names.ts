@@ -3,9 +3,11 @@
  * units.
  */
 export function sortNames(names: Iterable<string>): string[] {
-  return [...names].sort((a, b) => {
-    let i = 0;
-    while (i < a.length && a[i] === b[i]) i++;
-    return (a.codePointAt(i) ?? -1) - (b.codePointAt(i) ?? -1);
-  });
+  return [...names].sort(compareNames);
+}
+
+export function compareNames(a: string, b: string): number {
+  let i = 0;
+  while (i < a.length && a[i] === b[i]) i++;
+  return (a.codePointAt(i) ?? -1) - (b.codePointAt(i) ?? -1);
 }

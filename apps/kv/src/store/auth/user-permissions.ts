@@ -3,6 +3,7 @@ import type { StoredRole, StoredUser } from '@quorate/codec-protobuf/etcd';
 import { at } from '@quorate/interface';
 import { intervalOf } from '../key-interval.ts';
 import type { KeyInterval } from '../key-interval.ts';
+import type { StoredKey } from '../mvcc/node-keys.ts';
 import { partitionPoint } from '../partition-point.ts';
 import { Status } from '../status.ts';
 import { rootName } from './auth-table.ts';
@@ -40,6 +41,15 @@ export class UserPermissions {
     return this.covers('writable', intervalOf({ key, rangeEnd }));
   }
 
+  /** Checks one stored key without allocating, because a call on a lease checks all of its keys in one turn. */
+  has(kind: keyof RolePermissions, key: StoredKey): boolean {
+    for (const { [kind]: sorted } of this.roles) {
+      const first = sorted[partitionPoint(sorted.length, (i) => !isBelow(key, at(sorted, i).end))];
+      if (first !== undefined && !isBelow(key, first.start)) return true;
+    }
+    return false;
+  }
+
   // True if the permissions cover the whole interval. Adjacent permissions combine, even if they belong to different roles.
   private covers(kind: keyof RolePermissions, wanted: KeyInterval): boolean {
     let reached = wanted.start;
@@ -55,6 +65,14 @@ export class UserPermissions {
     }
     return false;
   }
+}
+
+function isBelow({ keySource, keyStart, keyBytes }: StoredKey, bound: string): boolean {
+  for (let i = 0; i < keyBytes && i < bound.length; i++) {
+    const difference = (keySource[keyStart + i] as number) - bound.charCodeAt(i);
+    if (difference !== 0) return difference < 0;
+  }
+  return keyBytes < bound.length;
 }
 
 function permissionsOf(role: StoredRole): RolePermissions {

@@ -1,4 +1,5 @@
 import { invariant } from '@quorate/interface';
+import { storeLimits } from '../limits.ts';
 import { putResultBody, type OpResult } from '../operations/op-result.ts';
 import { Status } from '../status.ts';
 import type { Steps, StepSize } from '../step-size.ts';
@@ -7,9 +8,6 @@ import { ResultWriter } from './result-writer.ts';
 
 /** The size of a reply's header: a status byte followed by an eight-byte big-endian revision. */
 export const replyHeadBytes = 9;
-
-// The maximum size of a reply that must fit in one buffer. Larger ones get `Status.answerTooLarge`.
-const maxWholeBytes = 512 * 1024 * 1024;
 
 /**
  * Encodes a reply in one step: the status, the revision, and etcd's response without the ResponseHeader, which the server adds.
@@ -43,10 +41,10 @@ export function* replyChunks(
   }
 }
 
-/** Encodes a reply into a single buffer, in as many steps as needed. */
+/** Encodes a reply into a single buffer, in as many steps as needed. One that is too large gets `Status.answerTooLarge`. */
 export function* wholeReply(stepSize: StepSize, revision: number, result: OpResult): Steps<Uint8Array> {
   if (result.bytes <= stepSize.bytes) return encodeReply(Status.ok, revision, result);
-  if (result.bytes > maxWholeBytes) return encodeReply(Status.answerTooLarge, revision);
+  if (result.bytes > storeLimits.replyBytes) return encodeReply(Status.answerTooLarge, revision);
   const reply = new Uint8Array(replyHeadBytes + result.bytes);
   let end = 0;
   for (const chunk of replyChunks(stepSize, revision, result)) {

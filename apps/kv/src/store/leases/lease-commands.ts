@@ -1,15 +1,17 @@
 import {
+  emptyBytes,
   LeaseGrantRequest,
   LeaseGrantResponse,
+  LeaseLeasesResponse,
   LeaseRevokeRequest,
   LeaseTimeToLiveRequest,
   LeaseTimeToLiveResponse,
   StoredLease,
 } from '@quorate/codec-protobuf/etcd';
 import type { Stamp } from '@quorate/interface';
-import { compareBytes } from '../compare-bytes.ts';
 import { Method, withMethod } from '../method.ts';
 import type { MvccStore } from '../mvcc/mvcc-store.ts';
+import type { KeyId } from '../mvcc/row-layout.ts';
 import { sortVersions } from '../mvcc/sort-versions.ts';
 import { decoding, encoded } from '../operations/operation.ts';
 import type { Outcome, TableCommand } from '../operations/operation.ts';
@@ -25,7 +27,6 @@ export const renewalBytes = 8;
 export const leaseCommands: Readonly<Record<number, TableCommand>> = {
   [Method.leaseGrant]: decoding(LeaseGrantRequest, grant),
   [Method.leaseRenew]: renew,
-  [Method.leaseTimeToLive]: decoding(LeaseTimeToLiveRequest, timeToLive),
   [Method.leaseExtendAll]: ({ leases }, _message, { clusterMs }) => {
     leases.extendedMs = clusterMs;
     return Status.ok;
@@ -42,10 +43,11 @@ export function renewCommand(ids: readonly bigint[]): Uint8Array {
   return withMethod(Method.leaseRenew, new Uint8Array(view.buffer));
 }
 
-function grant({ leases }: MvccStore, { ID, TTL }: LeaseGrantRequest, stamp: Stamp): Outcome {
+function grant({ leases, limits }: MvccStore, { ID, TTL }: LeaseGrantRequest, stamp: Stamp): Outcome {
   if (ID === 0n) return Status.leaseNotFound;
   if (TTL > maxTtlSeconds) return Status.ttlTooLarge;
   if (leases.get(ID) !== undefined) return Status.leaseExists;
+  if (leases.size >= (limits?.leases ?? Infinity)) return Status.tooManyEntries;
   const ttlSeconds = Math.max(TTL, 1);
   leases.set({ id: ID, ttlSeconds, renewal: stamp.ordinal, renewedMs: stamp.clusterMs });
   return encoded(LeaseGrantResponse, { ID, TTL: ttlSeconds });
@@ -64,22 +66,52 @@ function renew({ leases }: MvccStore, message: Uint8Array, stamp: Stamp): Outcom
   return new Uint8Array(ttls.buffer);
 }
 
-function timeToLive(store: MvccStore, { ID, keys }: LeaseTimeToLiveRequest, stamp: Stamp): Outcome {
-  const { leases } = store;
+/** Answers `Method.leaseTimeToLive`, which changes nothing. */
+export function* timeToLive(store: MvccStore, message: Uint8Array, stamp: Stamp): Steps<Outcome> {
+  const { leases, histories } = store;
+  const request = LeaseTimeToLiveRequest.decode(message);
+  if (request === undefined) return Status.malformed;
+  const { ID } = request;
   const lease = leases.get(ID);
   if (lease === undefined) return encoded(LeaseTimeToLiveResponse, { ID, TTL: -1 });
   const usedMs = stamp.clusterMs - Math.max(lease.renewedMs, leases.extendedMs);
-  return encoded(LeaseTimeToLiveResponse, {
-    ID,
-    TTL: Math.max(0, Math.floor(lease.ttlSeconds - usedMs / 1000)),
-    grantedTTL: lease.ttlSeconds,
-    keys: keys
-      ? store
-          .versionsOfLease(ID)
-          .map(({ keyView }) => keyView)
-          .sort(compareBytes)
-      : [],
-  });
+  const TTL = Math.max(0, Math.floor(lease.ttlSeconds - usedMs / 1000));
+  const head = encoded(LeaseTimeToLiveResponse, { ID, TTL, grantedTTL: lease.ttlSeconds });
+  const encode = (keys: KeyId[]): Uint8Array =>
+    encoded(LeaseTimeToLiveResponse, { keys: keys.map((key) => histories.keyView(key)) });
+  return request.keys ? yield* encodeList(store, head, yield* sortedKeys(store, ID), encode) : head;
+}
+
+/** Answers `Method.leasesQuery` with the leases that exist now. */
+export function listLeases(store: MvccStore): Steps<Uint8Array> {
+  const encode = (part: StoredLease[]): Uint8Array =>
+    encoded(LeaseLeasesResponse, { leases: part.map(({ id }) => ({ ID: id })) });
+  return encodeList(store, emptyBytes, [...store.leases.all()], encode);
+}
+
+// In protobuf, messages that follow each other are one message with the items of all their lists.
+function* encodeList<Item>(
+  { pace }: MvccStore,
+  head: Uint8Array,
+  items: Item[],
+  encode: (part: Item[]) => Uint8Array,
+): Steps<Uint8Array> {
+  const parts = [head];
+  for (let from = 0; from < items.length; from += pace.keys) {
+    parts.push(encode(items.slice(from, from + pace.keys)));
+    yield;
+  }
+  const body = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let end = 0;
+  for (const part of parts) {
+    body.set(part, end);
+    end += part.length;
+  }
+  return body;
+}
+
+function sortedKeys({ leases, histories, pace }: MvccStore, id: bigint): Steps<KeyId[]> {
+  return sortVersions([...leases.keysOf(id)], histories.compareKeys, pace.keys);
 }
 
 /**
@@ -98,10 +130,8 @@ export function leaseToEnd({ leases }: MvccStore, command: Uint8Array): bigint |
 
 /** Deletes the keys of a lease in sorted order, so that all members emit the same events. */
 export function* deleteLeasedKeys(store: MvccStore, id: bigint): Steps<void> {
-  const { keys } = store.pace;
-  const versions = yield* sortVersions(store.versionsOfLease(id), (a, b) => compareBytes(a.keyView, b.keyView), keys);
-  for (const { owner } of versions) {
-    store.delete(owner);
-    if (store.pending % keys === 0) yield;
+  for (const key of yield* sortedKeys(store, id)) {
+    store.delete(key);
+    if (store.pending % store.pace.keys === 0) yield;
   }
 }

@@ -10,6 +10,7 @@ export interface LeaseClock {
 
 /** A lease with fewer keys than this is simply checked in full by `everyKey`, without a list of attached keys. */
 const manyKeys = 64;
+const noKeys: ReadonlySet<KeyId> = new Set();
 
 /** The current leases and the keys attached to each. */
 export class LeaseTable {
@@ -72,8 +73,14 @@ export class LeaseTable {
   }
 
   /** The keys of a lease, in an order that differs between members. */
-  keysOf(id: bigint): Iterable<KeyId> {
-    return this.keys.get(id) ?? [];
+  keysOf(id: bigint): ReadonlySet<KeyId> {
+    return this.keys.get(id) ?? noKeys;
+  }
+
+  /** True if the keys of all leases pass `test`. */
+  everyLeasedKey(test: (key: KeyId) => boolean): boolean {
+    for (const keys of this.keys.values()) for (const key of keys) if (!test(key)) return false;
+    return true;
   }
 
   /** Moves a key from one lease to another. */
@@ -97,7 +104,7 @@ export class LeaseTable {
     const arrivals = this.arrivals.get(keys) ?? [...keys];
     this.arrivals.set(keys, arrivals);
     const from = passed.get(arrivals) ?? 0;
-    if (!arrivals.slice(from).every((key) => !keys.has(key) || test(key))) return false;
+    if (!(from === 0 ? [...keys] : arrivals.slice(from).filter((key) => keys.has(key))).every(test)) return false;
     passed.set(arrivals, arrivals.length);
     return true;
   }

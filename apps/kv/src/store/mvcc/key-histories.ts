@@ -134,6 +134,17 @@ export class KeyHistories {
     return this.version(this.newestOf(key)).keyView;
   }
 
+  /** Compares two keys bytewise, without the cost of creating views. */
+  readonly compareKeys = (a: KeyId, b: KeyId): number => {
+    const { keySource, keyStart, keyBytes } = this.locate(a);
+    const other = this.locate(b);
+    for (let i = 0; i < keyBytes && i < other.keyBytes; i++) {
+      const difference = (keySource[keyStart + i] as number) - (other.keySource[other.keyStart + i] as number);
+      if (difference !== 0) return difference;
+    }
+    return keyBytes - other.keyBytes;
+  };
+
   hasBytes(key: KeyId, probe: KeyProbe): boolean {
     const { words, keyStart, keyBytes } = this.locate(key);
     return probe.equals(words, keyStart, keyBytes);

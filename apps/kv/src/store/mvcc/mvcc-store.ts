@@ -3,8 +3,10 @@ import { invariant } from '@quorate/interface';
 import { counterAfterRecovery, TimeMarks } from '@quorate/replica/internal';
 import { AuthTable } from '../auth/auth-table.ts';
 import { LeaseTable } from '../leases/lease-table.ts';
+import type { StoreLimits } from '../limits.ts';
 import { defaultStepSize, type StepSize } from '../step-size.ts';
 import { ChangeLog } from './change-log.ts';
+import type { KnownCount } from './count-keys.ts';
 import { KeyHistories } from './key-histories.ts';
 import { KeyTree } from './key-tree.ts';
 import { RevisionJump } from './revision-jump.ts';
@@ -81,6 +83,10 @@ export class MvccStore {
    */
   firstWatchable = 0;
   scheduledJump: RevisionJump = RevisionJump.none;
+  /** The limits of the running command. Before version 4 it has none. */
+  limits: StoreLimits | undefined;
+  /** A cache for listings, the newest entry first. It is not part of the state. */
+  knownCounts: readonly KnownCount[] = [];
   /** The sweep's position among the changes at the compaction revision, which stay in the log for watchers. */
   private examined = 0;
   /** The revision of the last committed write. It is 1 in an empty store. */
@@ -166,12 +172,6 @@ export class MvccStore {
   /** Returns the version of a key at `revision`, or undefined if the key did not exist then. */
   asOf(key: Uint8Array, revision: number): Version | undefined {
     return this.histories.asOf(this.tree.find(key), revision);
-  }
-
-  /** Returns the current versions of a lease's keys, in an order that differs between members. */
-  versionsOfLease(id: bigint): Version[] {
-    const { histories } = this;
-    return Array.from(this.leases.keysOf(id), (key) => histories.version(histories.newestOf(key)));
   }
 
   hasAlarm(type: AlarmMember['alarm']): boolean {

@@ -14,8 +14,8 @@ export interface ScanSpec {
 export class RangeScan {
   /** The number of keys scanned so far that existed at the revision, before filtering. */
   count = 0;
+  readonly spec: ScanSpec;
   private readonly store: MvccStore;
-  private readonly spec: ScanSpec;
   private readonly cursor: KeyCursor;
   private readonly isFiltered: boolean;
 
@@ -24,17 +24,6 @@ export class RangeScan {
     this.spec = spec;
     this.cursor = new KeyCursor(store, spec.keys);
     this.isFiltered = filters(spec.request);
-  }
-
-  /** True if the scan reads the newest revision, for which the tree can count keys without visiting them. */
-  get isNewest(): boolean {
-    return this.spec.revision === this.store.visible;
-  }
-
-  /** The number of keys in the range that exist in the newest state. */
-  countNow(): number {
-    const { start, end } = this.spec.keys;
-    return this.store.tree.countLive(start, end);
   }
 
   /** Scans up to `maxCount` keys and returns the versions that match, possibly none. Returns undefined when no keys are left. */

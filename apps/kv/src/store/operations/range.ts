@@ -2,6 +2,7 @@ import { SortOrder, SortTarget } from '@quorate/codec-protobuf/etcd';
 import type { RangeRequest } from '@quorate/codec-protobuf/etcd';
 import { compareBytes } from '../compare-bytes.ts';
 import { numberFieldBytes } from '../encoding/protobuf.ts';
+import { countKeys, rememberCount } from '../mvcc/count-keys.ts';
 import type { KeyRange, MvccStore } from '../mvcc/mvcc-store.ts';
 import type { VersionId } from '../mvcc/row-layout.ts';
 import { sortVersions, type Order } from '../mvcc/sort-versions.ts';
@@ -52,7 +53,7 @@ export function* range(store: MvccStore, request: RangeRequest, newest: number):
   if (keys === undefined) return rangeOfKey(store, request, newest);
   const revision = request.revision > 0 ? request.revision : newest;
   const scan = new RangeScan(store, { keys, revision, request });
-  if (request.countOnly) return resultOf(request, newest, { ...nothing, count: yield* count(scan) });
+  if (request.countOnly) return resultOf(request, newest, { ...nothing, count: yield* countKeys(store, keys, revision) });
   return resultOf(request, newest, yield* isSorted(request) ? findSorted(store, scan, request) : find(store, scan, request));
 }
 
@@ -90,19 +91,11 @@ function resultOf({ keysOnly, limit }: RangeRequest, revision: number, found: Fo
   return { kind: 'range', versions, keysOnly, limit: limit > 0 ? limit : Infinity, more, count, revision, bytes: bytes + flags };
 }
 
-function* count(scan: RangeScan): Steps<number> {
-  if (scan.isNewest) return scan.countNow();
-  while (scan.next(Infinity) !== undefined) yield;
-  return scan.count;
-}
-
 function* find(store: MvccStore, scan: RangeScan, request: RangeRequest): Steps<Found> {
   const limit = request.limit > 0 ? request.limit : Infinity;
-  // Reading one version beyond the limit shows whether there are more. At an older revision the tree cannot supply the count, so
-  // the scan must run to the end.
-  const enough = scan.isNewest ? limit + 1 : Infinity;
+  // Reading one version beyond the limit shows whether there are more.
+  const enough = limit + 1;
   let next = scan.next(enough);
-  const known = enough < Infinity ? scan.countNow() : undefined;
   const maxKeptBytes = keptChunks * store.pace.bytes;
   const versions = new VersionList(store.histories);
   let bytes = 0;
@@ -117,7 +110,17 @@ function* find(store: MvccStore, scan: RangeScan, request: RangeRequest): Steps<
     yield;
     next = scan.next(enough - passed);
   }
-  return { versions: bytes > maxKeptBytes ? scan : versions, bytes, more: passed > limit, count: known ?? scan.count };
+  const beyond = next?.at(-1);
+  const count = beyond === undefined ? scan.count : yield* countPage(store, scan, beyond);
+  return { versions: bytes > maxKeptBytes ? scan : versions, bytes, more: passed > limit, count };
+}
+
+// `beyond` is the first version after the page, at which the scan has stopped.
+function* countPage(store: MvccStore, scan: RangeScan, beyond: Version): Steps<number> {
+  const { keys, revision } = scan.spec;
+  const count = yield* countKeys(store, keys, revision);
+  rememberCount(store, { start: beyond.key, end: keys.end && new Uint8Array(keys.end), revision, count: count - scan.count + 1 });
+  return count;
 }
 
 function* findSorted(store: MvccStore, scan: RangeScan, request: RangeRequest): Steps<Found> {

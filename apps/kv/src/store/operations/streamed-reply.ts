@@ -1,9 +1,10 @@
 import type { AnswerReader } from '@quorate/interface';
-import { encodeReply, replyChunks, replyHeadBytes } from '../encoding/reply.ts';
+import { replyChunks, replyHeadBytes } from '../encoding/reply.ts';
 import type { Hold, MvccStore } from '../mvcc/mvcc-store.ts';
 import { Status } from '../status.ts';
 import type { Steps } from '../step-size.ts';
 import type { OpResult } from './op-result.ts';
+import { encodeOutcome, isOutcome, type Outcome } from './operation.ts';
 
 // etcd's clients accept responses of at most 2 GiB.
 const maxReplyBytes = 2 ** 31 - 65_536;
@@ -11,8 +12,8 @@ const maxReplyBytes = 2 ** 31 - 65_536;
 const maxHeldBytes = 64 * 1024 * 1024;
 const nothing = new Uint8Array(0);
 
-/** The steps that compute the result of a query. They return the result or an error status. */
-export type QuerySteps = Steps<OpResult | Status>;
+/** The steps that compute the result of a query. They return the result, an encoded response or an error status. */
+export type QuerySteps = Steps<OpResult | Outcome>;
 
 /**
  * A reply that takes more than one turn: it is computed in steps and encoded in chunks. All of it reflects the revision at which
@@ -56,10 +57,10 @@ export class StreamedReply implements AnswerReader {
 
   private *answer(steps: QuerySteps): Generator<Uint8Array | undefined, void, undefined> {
     const found = yield* this.find(steps);
-    const status = typeof found === 'number' ? found : found.bytes > maxReplyBytes ? Status.answerTooLarge : Status.ok;
-    if (typeof found === 'number' || status !== Status.ok) {
-      this.bytes = replyHeadBytes;
-      yield encodeReply(status, this.revision);
+    if (isOutcome(found) || found.bytes > maxReplyBytes) {
+      const reply = encodeOutcome(this.revision, isOutcome(found) ? found : Status.answerTooLarge);
+      this.bytes = reply.length;
+      yield reply;
       return;
     }
     this.bytes = replyHeadBytes + found.bytes;

@@ -18,6 +18,7 @@ import {
   type TxnResult,
 } from './op-result.ts';
 import { checkRevision, keyRange, range, withVersions } from './range.ts';
+import { readsTooMuch } from './reply-limit.ts';
 
 /** A txn with the branches that its comparisons selected, before any operation runs. */
 interface PlannedTxn {
@@ -40,8 +41,25 @@ export interface View {
 export function* runTxn(store: MvccStore, request: TxnRequest, view: View): Steps<TxnResult | Status> {
   const newest = view.revision ?? store.revision;
   const plan = yield* planTxn(store, request, newest);
-  const status = checkPlan(store, plan, newest);
-  return status === Status.ok ? yield* runPlan(store, plan, view) : status;
+  const operations = operationsOf(plan);
+  const status = checkPlan(store, operations, newest);
+  if (status !== Status.ok) return status;
+  if (view.revision === undefined && (yield* readsTooMuch(store, operations))) return Status.writeReadsTooMuch;
+  return yield* runPlan(store, plan, view);
+}
+
+/** Executes a deletion that is not part of a txn. */
+export function* runDeletion(store: MvccStore, request: DeleteRangeRequest): Steps<DeleteResult | Status> {
+  const isRefused = request.prevKv && (yield* readsTooMuch(store, [{ requestDeleteRange: request }]));
+  return isRefused ? Status.writeReadsTooMuch : yield* deleteRange(store, request);
+}
+
+function operationsOf(plan: PlannedTxn, found: RequestOp[] = []): RequestOp[] {
+  for (const operation of plan.operations) {
+    if ('operations' in operation) operationsOf(operation, found);
+    else found.push(operation);
+  }
+  return found;
 }
 
 // All comparisons, outer and nested, use the state before the txn.
@@ -60,12 +78,14 @@ function* planTxn(store: MvccStore, request: TxnRequest, newest: number): Steps<
   return { succeeded, operations };
 }
 
-function checkPlan(store: MvccStore, plan: PlannedTxn, newest: number): Status {
-  if (store.version > 1) return firstError(plan, (operation) => checkOperation(store, operation, newest));
+function checkPlan(store: MvccStore, operations: readonly RequestOp[], newest: number): Status {
+  if (store.version > 1) return firstError(operations, (operation) => checkOperation(store, operation, newest));
   // Version 1 checks puts before ranges, as etcd 3.4 does.
-  const puts = firstError(plan, ({ requestPut }) => (requestPut === undefined ? Status.ok : checkPutState(store, requestPut)));
+  const puts = firstError(operations, ({ requestPut }) =>
+    requestPut === undefined ? Status.ok : checkPutState(store, requestPut),
+  );
   if (puts !== Status.ok) return puts;
-  return firstError(plan, ({ requestRange }) =>
+  return firstError(operations, ({ requestRange }) =>
     requestRange === undefined ? Status.ok : checkRevision(store, requestRange.revision, newest),
   );
 }
@@ -90,12 +110,15 @@ function* runPlan(store: MvccStore, plan: PlannedTxn, view: View): Steps<TxnResu
   return txnResult(plan.succeeded, results);
 }
 
-/** Checks that a put's lease exists, and its key too if the put keeps the old value or lease. */
+/** Checks that a put's lease exists and has room, and that its key exists if the put keeps the old value or lease. */
 export function checkPutState(store: MvccStore, request: PutRequest): Status {
   if ((request.ignoreValue || request.ignoreLease) && store.current(request.key) === undefined) {
     return Status.keyNotFound;
   }
-  return store.leases.allows(request.lease) ? Status.ok : Status.leaseNotFound;
+  const { lease } = request;
+  if (!store.leases.allows(lease)) return Status.leaseNotFound;
+  const isFull = lease !== 0n && store.leases.keysOf(lease).size >= (store.limits?.keysOfLease ?? Infinity);
+  return isFull && store.current(request.key)?.lease !== lease ? Status.tooManyEntries : Status.ok;
 }
 
 /** Executes a put that has passed `checkPutState`. */
@@ -106,8 +129,7 @@ export function put(store: MvccStore, request: PutRequest): PutResult {
   return putResult(store.visible, request.prevKv ? old : undefined);
 }
 
-/** Executes a deletion. */
-export function* deleteRange(store: MvccStore, request: DeleteRangeRequest): Steps<DeleteResult> {
+function* deleteRange(store: MvccStore, request: DeleteRangeRequest): Steps<DeleteResult> {
   const keys = keyRange(request.key, request.rangeEnd);
   const previous: Version[] = [];
   let deleted = 0;
@@ -131,9 +153,9 @@ export function* deleteRange(store: MvccStore, request: DeleteRangeRequest): Ste
   return deleteResult({ revision: store.visible, deleted, previous, previousBytes });
 }
 
-function firstError(plan: PlannedTxn, check: (operation: RequestOp) => Status): Status {
-  for (const operation of plan.operations) {
-    const status = 'operations' in operation ? firstError(operation, check) : check(operation);
+function firstError(operations: readonly RequestOp[], check: (operation: RequestOp) => Status): Status {
+  for (const operation of operations) {
+    const status = check(operation);
     if (status !== Status.ok) return status;
   }
   return Status.ok;

@@ -27,6 +27,19 @@ test('revoking a lease deletes its keys in one revision and in key order', async
   await expect(put('a', 'v', { lease })).rejects.toThrow('5 etcdserver: requested lease not found');
 });
 
+test('a TTL that changes of leader have shortened comes with all keys, however many', { tags: 'large' }, async () => {
+  const { grant, machine, server } = await realMember();
+  const lease = await grant(600);
+  const { store } = machine;
+  for (let i = 0; i < 66_000; i++) store.put(bytes(String(i).padStart(5, '0')), bytes(''), lease);
+  store.commit();
+  store.leases.extendedMs = store.leases.get(lease).renewedMs + 360_000;
+  const body = JSON.stringify({ ID: String(lease), keys: true });
+  const response = await (await fetch(`${server.urls[0]}/v3/lease/timetolive`, { method: 'POST', body })).json();
+  expect([response.ID, response.keys.length, response.grantedTTL]).toEqual([String(lease), 66_000, '600']);
+  expect(Number(response.TTL)).toBeLessThanOrEqual(660);
+});
+
 test('a renewed lease outlives one that is not renewed, even after a snapshot replaced the state', async () => {
   const skip = virtualClock();
   const { put, get, grant, open, call, machine } = await realMember();
