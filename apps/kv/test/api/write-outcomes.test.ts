@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import { expect, test, vi } from 'vitest';
+import { asUnknownOutcome, etcdErrors } from '../../src/api/etcd-errors.ts';
 import { Method, Status } from '../../src/store/index.ts';
 import { storeLimits } from '../../src/store/limits.ts';
 import { bytes, realMember } from '../fixtures/real-member.ts';
@@ -43,6 +44,11 @@ test.each([
   await put('k');
   vi.spyOn(replica, 'submit').mockImplementation((_command, _deadlineMs, done) => done(error, reply));
   await expect(put('k')).rejects.toThrow(expected);
+});
+
+test('a call that loses its leader after its write does not say "no leader", which means not applied', () => {
+  expect(asUnknownOutcome(etcdErrors.noLeader).text).toContain('may have taken effect');
+  expect(asUnknownOutcome(etcdErrors.timedOut)).toBe(etcdErrors.timedOut);
 });
 
 test('a membership change does not look refused if only the list in its response fails', async () => {

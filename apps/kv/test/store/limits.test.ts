@@ -74,6 +74,7 @@ test.each([
   expect(errors(store.grant(1n), store.grant(2n), store.grant(3n))).toEqual([undefined, undefined, error]);
   expect(errors(put('a', 1n), put('b', 1n), put('c', 1n))).toEqual([undefined, undefined, error]);
   expect(errors(store.txn({ compare: [], success: [{ put: { ...plain, key: 'd', lease: 1n } }], failure: [] }))).toEqual([error]);
+  expect(errors(put('e', 2n), put('e', 1n))).toEqual([undefined, error]);
   const later = errors(put('a', 1n), put('a', 0n), put('c', 1n), store.revoke(2n), store.grant(4n));
   expect(later.filter(Boolean)).toEqual([]);
 });
