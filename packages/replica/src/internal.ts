@@ -12,6 +12,7 @@ export type {
   Shape,
   TrialResult,
   TrialStep,
+  UpgradeRoom,
 } from './deploys/application.ts';
 export { checkWakeUps } from './check-wake-ups.ts';
 export { reportCertificates } from './member-runtime.ts';

@@ -6,7 +6,7 @@ import { writeIds } from './writers/ledger.mjs';
 import { writeLocks, writeProclamations, writeProclamationsBackup } from './writers/lock.mjs';
 import { writeGuess, writeMotel } from './writers/lost-fields.mjs';
 import { writeOwnProtocol } from './writers/own-protocol.mjs';
-import { writeQueue } from './writers/queue.mjs';
+import { writeLargeQueue, writeQueue } from './writers/queue.mjs';
 import { writeExport, writeTables } from './writers/table.mjs';
 
 /**
@@ -38,6 +38,7 @@ export const dataSets = {
   ...ofEachKind('ledger', ['small', 'group', 'disk'], writeIds),
   ...ofEachKind('motel', ['journal', 'lines', 'renamed'], writeMotel),
   ...ofEachKind('queue', ['commands', 'mutations'], writeQueue),
+  ...ofEachKind('queue', ['large'], writeLargeQueue),
   ...ofEachKind('own-protocol', ['solo', 'trio'], writeOwnProtocol),
   'nodes-multi-paxos-spaces': { ...program('../nodes.mjs', '8'), write: writeSpaces, signal: 'SIGKILL' },
 };

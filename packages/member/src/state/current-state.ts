@@ -42,9 +42,8 @@ export class CurrentState<State extends object> {
     this.#parts.rules().restored(state, note);
   }
 
-  /** Takes a snapshot that is one text. */
-  restore(text: string, version: number): void {
-    const [state, note] = [JSON.parse(text) as object, readNote(text)];
+  /** Takes a snapshot without patches. `text` is given if it was one text. */
+  restore(state: object, note: Note, version: number, text = ''): void {
     this.shape.restored({ ...note, isBlank: note.isBlank ?? this.shape.isBlankText(text) }, false);
     if (note.isBlank !== true) return this.install(state, note, version);
     this.install(this.shape.blankState(), readNote(''), 1);

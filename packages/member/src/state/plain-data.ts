@@ -1,4 +1,5 @@
 import { describeValue } from '@quorate/interface';
+import { ObjectSet } from './object-set.ts';
 
 /**
  * What a value is used for, which decides what it may contain. A state must be restored from a snapshot exactly as it was, or
@@ -25,7 +26,7 @@ const maxPathLength = 200;
 export function plainProblem(value: unknown, kind: PlainKind, name: string = kind): string | undefined {
   // Most values are small and plain. They need no set of objects, because a cycle would exceed the depth.
   if (kind !== 'state' && problemIn(value, kind, { seen: undefined, depth: 0 }) === undefined) return undefined;
-  const problem = problemIn(value, kind, { seen: new Set(), depth: 0 });
+  const problem = problemIn(value, kind, { seen: new ObjectSet(), depth: 0 });
   if (problem === undefined) return undefined;
   return `${name}${problem.length > maxPathLength ? `…${problem.slice(-maxPathLength)}` : problem}`;
 }
@@ -35,7 +36,7 @@ export function plainProblem(value: unknown, kind: PlainKind, name: string = kin
  * otherwise only the ancestors of the current value.
  */
 interface Traversal {
-  readonly seen: Set<object> | undefined;
+  readonly seen: ObjectSet | undefined;
   readonly depth: number;
 }
 
@@ -46,10 +47,9 @@ function problemIn(value: unknown, kind: PlainKind, walk: Traversal): string | u
   if (typeof value !== 'object')
     return value === undefined && mayBeUndefined(kind, walk) ? undefined : ` is ${describeValue(value)}`;
   const { seen, depth } = walk;
-  if (seen?.has(value) === true) return kind === 'state' ? stateProblems.repeated : ' contains itself';
+  if (seen?.add(value) === false) return kind === 'state' ? stateProblems.repeated : ' contains itself';
   if (depth === (seen === undefined ? maxDepthWithoutSet : maxDepth)) return stateProblems.tooDeep;
   if (!isPlain(value)) return ` is ${instanceName(value)}`;
-  seen?.add(value);
   const inside = { seen, depth: depth + 1 };
   const problem = Array.isArray(value) ? problemInList(value, kind, inside) : problemInObject(value, kind, inside);
   if (kind !== 'state') seen?.delete(value);

@@ -21,8 +21,9 @@ import type { AnswerReader, SnapshotReader, SnapshotSink, Stamp, StateMachine } 
 import type { Shape } from '@quorate/replica/internal';
 import { plainDeploys, type PlainDeploys } from './deploys/plain-deploys.ts';
 import { CurrentState } from './current-state.ts';
-import { plainProblem } from './plain-data.ts';
-import { advice, jsonOf, textOf } from './plain-values.ts';
+import { commandSnapshot } from './command-snapshot.ts';
+import { type Note, readNote } from './deploys/snapshot-note.ts';
+import { checkState, jsonOf, textOf } from './plain-values.ts';
 import { joined } from './joined.ts';
 import { PatchedState } from './mutations/patched-state.ts';
 import { isPatch } from './mutations/patches/patch-format.ts';
@@ -114,22 +115,22 @@ export function plainMachine<State extends object, Command, Reply, Event extends
   };
 }
 
-/** A state that patches change is written and read in slices, and any other state as one text. */
+/** A state that patches change is written in slices, and any other state at once. */
 function snapshotting<State extends object>(
   current: CurrentState<State>,
   { patches, rules, early }: Pick<PlainDeploys, 'rules'> & { readonly patches: PatchedState; readonly early: EarlyChecks },
 ): Pick<StateMachine, 'snapshot' | 'restore'> {
-  const text = (): string => rules.noted(current.state, stateJson(current.state), current.shape.noted(false));
   return {
-    snapshot: () => ({ ...(patches.snapshot() ?? chunkReader(encodeText(text()))), version: current.version }),
+    snapshot: () => ({ ...(patches.snapshot() ?? chunkReader(commandSnapshot(current, rules))), version: current.version }),
     restore(version = 1) {
-      const sink = textSink((json) => {
-        current.restore(json, version);
-        early.restored(json.length);
+      const take = (state: object, note: Note, json?: string): void => {
+        current.restore(state, note, version, json);
+        early.restored(json?.length ?? Infinity);
         patches.failure = undefined;
         patches.leave(current.shape.isBlank ? 'empty' : 'commands');
-      });
-      return patches.restore(sink, version);
+      };
+      const sink = textSink((json) => take(JSON.parse(json) as object, readNote(json), json));
+      return patches.restore(sink, take, version);
     },
   };
 }
@@ -144,13 +145,12 @@ function reading<State extends object>(reads: PlainReads<State>): Pick<PlainMach
     readKind,
     // The caller owns the result, but the text of the whole state is shared.
     query: (request) => reads.answer(request).slice(),
-    read: (request) => (readKind(request) === 'state' ? chunkReader(reads.answer(request)) : reads.answer(request)),
+    read: (request) => (readKind(request) === 'state' ? chunkReader([reads.answer(request)]) : reads.answer(request)),
   };
 }
 
 function stateJson(state: object): string {
-  const problem = plainProblem(state, 'state');
-  if (problem !== undefined) throw new TypeError(`${problem}. ${advice('state')}`);
+  checkState(state);
   return JSON.stringify(state);
 }
 
@@ -165,7 +165,7 @@ function guarding<State extends object, Command>(
     shape,
   }: Pick<PlainDeploys, 'rules' | 'checks'> & { readonly patches: PatchedState; readonly shape: Shape },
 ): Pick<StateMachine, 'prepare' | 'memoryUse' | 'grows'> {
-  const { checkStack, ...guards } = plainGuards(definition, current, patches);
+  const { checkEffect, ...guards } = plainGuards(definition, current, patches);
   return {
     ...guards,
     prepare(given, stamp) {
@@ -183,7 +183,7 @@ function guarding<State extends object, Command>(
         if (json !== text) command = encodeText(json);
         checks.beforeProposal(prepared);
       }
-      checkStack(command, stamp);
+      checkEffect(command, stamp);
       return rules.marked(command);
     },
   };
@@ -204,14 +204,14 @@ export function answerText(result: unknown): string | undefined {
   return result === undefined ? undefined : jsonOf(result, 'answer');
 }
 
-function chunkReader(text: Uint8Array): SnapshotReader & AnswerReader {
-  let rest = text;
+function chunkReader(parts: readonly Uint8Array[]): SnapshotReader & AnswerReader {
+  const unread = parts.toReversed();
   return {
-    bytes: text.length,
+    bytes: parts.reduce((sum, { length }) => sum + length, 0),
     next(maxBytes) {
-      const chunk = rest.subarray(0, maxBytes);
-      rest = rest.subarray(chunk.length);
-      return chunk.length === 0 ? undefined : chunk;
+      const part = unread.pop();
+      if (part !== undefined && part.length > maxBytes) unread.push(part.subarray(maxBytes));
+      return part?.subarray(0, maxBytes);
     },
     close: () => undefined,
   };

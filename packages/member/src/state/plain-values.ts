@@ -12,6 +12,12 @@ export function checkPlain(value: unknown, kind: PlainKind): void {
   if (problem !== undefined) throw argumentError(`${problem}. ${advice(kind)}`);
 }
 
+/** Throws if JSON cannot hold a state. */
+export function checkState(state: object): void {
+  const problem = plainProblem(state, 'state');
+  if (problem !== undefined) throw new TypeError(`${problem}. ${advice('state')}`);
+}
+
 export function advice(kind: PlainKind): string {
   const holds = {
     command: 'A command may contain',

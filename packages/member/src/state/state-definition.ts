@@ -40,7 +40,8 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
   prepare?(command: Command): Command;
   /**
    * If true, the leader tries each command before it proposes it, and fails one that overflows the stack with `E_STATE_MACHINE`. An
-   * overflow in `apply` itself stops every member. Default: only commands with 1 000 values or 64 KiB are tried.
+   * overflow in `apply` itself stops every member. Default: only commands with 1 000 values or 64 KiB are tried, and all
+   * while an object or a list of the state is near its limit.
    */
   readonly trial?: boolean;
   /** If true, `apply` is a mutation: only the leader runs it, and members get its changes. `defineState` sets this for `mutations`. */

@@ -1,5 +1,8 @@
 import type { Hole, Note } from './deploys/snapshot-note.ts';
+import { ObjectSet } from './object-set.ts';
 import { plainProblem } from './plain-data.ts';
+import { copyAsTree } from './upgrades/copies.ts';
+import { finish } from './upgrades/walk.ts';
 
 /** A state of up to so many values is swept after each command. A larger one is swept so rarely that a command pays for one value. */
 const smallValues = 64;
@@ -74,7 +77,7 @@ function deleteUndefined(state: object, report: Pick<UndefinedProperties, 'lastD
   });
   // A frozen object keeps its properties, so the parts of the state are replaced with copies.
   if (found.isFrozen && plainProblem(state, 'state') === undefined)
-    for (const [key, copy] of Object.entries(JSON.parse(JSON.stringify(state)) as object)) Reflect.set(state, key, copy);
+    for (const [key, copy] of Object.entries(finish(copyAsTree(state, Object.keys)).state)) Reflect.set(state, key, copy);
   return values;
 }
 
@@ -88,10 +91,10 @@ function eachObject(
   onUndefined?: (object: object, key: string) => void,
 ): number {
   const stack = [state];
-  let seen: Set<object> | undefined;
+  let seen: ObjectSet | undefined;
   let values = 0;
   for (let object = stack.pop(); object !== undefined; object = stack.pop()) {
-    if (values > smallValues && (seen ??= new Set()).size === seen.add(object).size) continue;
+    if (values > smallValues && !(seen ??= new ObjectSet()).add(object)) continue;
     if (Array.isArray(object)) {
       values += object.length;
       for (const item of object as unknown[]) if (typeof item === 'object' && item !== null) stack.push(item);

@@ -343,6 +343,7 @@ export class Apply<M> {
         throw newerVersion(this.applied + 1, this.interpreter.reader.number, member.options.stateMachine);
       case 'version-activated':
         member.machine.versionActivated(member.versionInForce);
+        member.memory.upgraded();
         member.observer?.upgraded();
         if (this.ordinal > 1) this.events.activated((this.activatedAt = this.applied + 1));
         return member.log('info', activationText(this.applied + 1, member.versionInForce, member.options.stateMachine));

@@ -34,6 +34,18 @@ export interface TrialResult {
   readonly hashes?: readonly [before: number, after: number];
 }
 
+/** The memory that the trial of an upgrade may take. Sizes of states are those that `memoryUse` reports. */
+export interface UpgradeRoom {
+  readonly usedBytes: number;
+  /** The size at which the state would fill the limit of the member or node `name`. */
+  readonly maxBytes: number;
+  readonly name: string;
+  /** True if this process can allocate so much more heap. */
+  readonly canAllocate: (bytes: number) => boolean;
+  /** Keeps the upgrades of a node's other groups from counting on the room that this one will take. */
+  readonly reserve: (growthBytes: number) => void;
+}
+
 /** How the program's `initial` relates to the stored state. Only a program with mutations may have edited it. */
 export interface Shape {
   /** True until the first command. Each member then has its own program's `initial`. */
@@ -128,12 +140,16 @@ export interface ApplicationContext {
   patchFailed(text: string): void;
   /** Says what the activation of this program's version waits for. */
   versionWait(): string;
+  /** Called when a trial begins. Undefined if the platform does not know its memory. */
+  upgradeRoom(): UpgradeRoom | undefined;
   /** Called when the known fields have changed. */
   wake(): void;
   /** Returns the name of a member whose program is known to lack a type of command. */
   memberLacking(type: string): string | undefined;
   /** True if no member runs a release before Preview 5. */
   allHavePreview5(): boolean;
+  /** True if no member runs a release up to Preview 8. */
+  allAreAfterPreview8(): boolean;
   /** True if a release before Preview 5 may have applied the current entry on this member. */
   mayPredatePreview5(): boolean;
 }

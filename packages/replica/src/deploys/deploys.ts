@@ -48,10 +48,12 @@ export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
       member.request();
     },
     versionWait: parts.versionWait,
+    upgradeRoom: () => member.memory.upgradeRoom(),
     wake: () => member.wakeControl(),
     memberLacking: (type) => features.memberLacking(type),
     // Commands with ids came with Preview 5.
     allHavePreview5: () => features.entryObstacle('commandIds') === undefined,
+    allAreAfterPreview8: () => features.entryObstacle('idRetention') === undefined,
     mayPredatePreview5: () => !apply.commandIds.isUsed && member.identity?.diskId.includes(commandIdDiskMark) !== true,
   });
   return {

@@ -144,6 +144,8 @@ export class UpgradeTrials<M> {
     const isDraining = isOwn && (member.needsDrain || apply.applied < (member.core?.status().last ?? 0));
     // A copy that has begun holds all entries back, so it must not wait for one, such as the leader's record of the time.
     if (!apply.isCopied && (isDraining || apply.applied < index)) return;
+    // A node has room for the copies of one trial, and each must know what the earlier ones have reserved.
+    if (member.share?.pool.upgrading.acquire(member) === false) return;
     if (isOwn && attempt !== undefined && attempt.heldAtMs === undefined) this.hold(attempt);
     const startMs = member.now();
     const step = steps.next();
@@ -240,6 +242,7 @@ export class UpgradeTrials<M> {
 
   private setTrial(trial: Trial | undefined): void {
     this.trial = trial;
+    this.parts.member.share?.pool.upgrading.release(this.parts.member);
     if (this.parts.apply.isCopied) this.parts.member.request();
     this.parts.apply.isCopied = false;
   }

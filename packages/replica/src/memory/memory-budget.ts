@@ -33,6 +33,8 @@ export class MemoryBudget {
   pendingGrowthBytes = 0;
   /** The heap that the leaders here hold for their patches in flight. */
   heldBytes = 0;
+  /** What the upgrades that have passed their trials here will add to the states. */
+  upgradeBytes = 0;
   /** The lowest limit of this process and of the peers that its replicas have met. Measurements must be exact near it. */
   lowestLimit: MemoryUse;
   /** Called whenever a state has changed, so it must be cheap. */

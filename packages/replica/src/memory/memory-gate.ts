@@ -1,6 +1,6 @@
 import type { ConsensusError, MemberId, MemoryUse, Stamp } from '@quorate/interface';
 import type { HeldIds } from '../apply/command-id-table.ts';
-import { applicationOf, type Patches } from '../deploys/application.ts';
+import { applicationOf, type Patches, type UpgradeRoom } from '../deploys/application.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { allowanceProblem, type CallMemory, processProblem } from './call-limit.ts';
@@ -18,6 +18,8 @@ export const commandOverheadBytes = 64;
 const overshoot = 1 / 8;
 /** The patches of a chain that holds no more than this count only by their bytes. */
 const smallChainBytes = 65_536;
+/** A smaller copy is not worth a collection of garbage. */
+const smallCopyBytes = 2 ** 20;
 
 /**
  * Keeps a replica's state within the memory of every member. The leader decides before it proposes a command, so no local figure
@@ -41,6 +43,7 @@ export class MemoryGate<M = unknown> {
   private pendingBytes = 0;
   private heldBytes = 0;
   private pendingGrowthBytes = 0;
+  private upgradeBytes = 0;
   /** How much all commands in flight may add, as of the start of the current batch. */
   private roomBytes = Infinity;
   /** The member with the least room when the current batch began, if it had none. */
@@ -155,14 +158,46 @@ export class MemoryGate<M = unknown> {
   replaced(snapshotBytes: number): void {
     this.drained();
     this.meter.add(snapshotBytes);
+    this.upgraded();
+  }
+
+  /** Notes that the size of the state has changed without a command. */
+  upgraded(): void {
+    this.reserveForUpgrade(0);
     this.meter.window.replaced();
     this.budget?.noteChange(this.meter, Infinity);
+  }
+
+  /** Returns the room for a trial that begins now, which ends the reservation of the last one. */
+  upgradeRoom(): UpgradeRoom | undefined {
+    const { budget, member } = this;
+    if (budget === undefined) return undefined;
+    this.reserveForUpgrade(0);
+    const version = member.versionInForce;
+    // Each node runs its own trial. The report of one that has just restarted with more memory would be outdated.
+    const own = { name: member.options.name, use: budget.use(), limit: budget.limit };
+    const { name, use, limit } = this.otherNodes === undefined ? this.tightest(budget) : own;
+    const freeBytes = Math.min(limit.heapBytes - use.heapBytes, limit.totalBytes - use.totalBytes) - budget.upgradeBytes;
+    return {
+      usedBytes: this.use.heapBytes,
+      maxBytes: Math.max(Math.floor(this.use.heapBytes + freeBytes), 0),
+      name,
+      canAllocate: (bytes) =>
+        bytes < smallCopyBytes || processProblem({ bytes, least: undefined }, bytes, budget.source, name) === undefined,
+      // A follower's trial may end after the activation.
+      reserve: (bytes) => this.reserveForUpgrade(member.versionInForce === version ? bytes : 0),
+    };
   }
 
   status(): { readonly memory?: MemoryStatus } {
     const level = this.budget && this.otherNodes === undefined ? this.tightest(this.budget) : undefined;
     const memory = level === undefined ? this.report?.() : memoryStatus(level.use, level.limit);
     return memory === undefined ? {} : { memory };
+  }
+
+  private reserveForUpgrade(bytes: number): void {
+    if (this.budget !== undefined) this.budget.upgradeBytes += bytes - this.upgradeBytes;
+    this.upgradeBytes = bytes;
   }
 
   private addPending(bytes: number): void {

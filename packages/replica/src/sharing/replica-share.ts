@@ -135,6 +135,7 @@ export class ReplicaShare {
     pool.journal.leave(this.journal);
     pool.taking.release(member);
     pool.receiving.release(member);
+    pool.upgrading.release(member);
   }
 
   private setDeadline(deadlineMs: number): void {

@@ -42,6 +42,8 @@ export class ResourcePool implements SharedResources {
   readonly journal: JournalBudget;
   readonly taking: Slots;
   readonly receiving: Slots;
+  /** Held during the trial of an upgrade. */
+  readonly upgrading: Slots = new Slots(1);
   readonly learners: TokenBucket;
   readonly cachedBytes: number;
   /** The number of replicas that may have entries in their caches, which share `cachedBytes` equally. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { until } from '../../harness/until.mjs';
-import { countInJournal } from './stored-files.mjs';
+import { countInJournal, snapshotNote } from './stored-files.mjs';
 import { must } from './write-steps.mjs';
 
 /** What the leader logs for a client's late call: a filler in envelope 7, or a patch with the refusal. */
@@ -36,4 +36,13 @@ export async function writeQueue(kind, url) {
     ['/health', { reply: `${done},9001` }],
   ];
   return { questions: ['/health'], next };
+}
+
+/** Makes the state of queue.mjs so large that its snapshot is in lines, and leaves a command after that snapshot. */
+export async function writeLargeQueue(_kind, url) {
+  await must(url, '/long');
+  await must(url, '/snapshot');
+  assert.notEqual(snapshotNote('isInLines'), '');
+  await must(url, '/one');
+  return { questions: ['/lengths'], next: [['/one', { reply: [9001, 'applied'] }]] };
 }

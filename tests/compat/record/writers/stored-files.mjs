@@ -15,13 +15,13 @@ export function countInJournal(content) {
   return storedFiles(/\.seg$/u).reduce((count, file) => count + readFileSync(file, 'latin1').split(sought).length - 1, 0);
 }
 
-/** Returns the note of a plain state's snapshot, or '' if there is none. It is stored in base 4, with white space as digits. */
-export function snapshotNote() {
+/** Returns the note of a plain state's snapshot, or '' if none has this field. It is stored in base 4, with white space as digits. */
+export function snapshotNote(field = 'fields') {
   const snapshots = snapshotFiles().map((file) => readFileSync(file, 'latin1'));
   const [digits = ''] = /[ \t\n\r]{40,}/u.exec(snapshots.join()) ?? [];
   // The bytes before the note may happen to be white space too.
   const readings = [0, 1, 2, 3].map((skipped) => decodeBase4(digits.slice(skipped)));
-  return readings.find((text) => text.includes('"fields"')) ?? '';
+  return readings.find((text) => text.includes(`"${field}"`)) ?? '';
 }
 
 function decodeBase4(digits) {

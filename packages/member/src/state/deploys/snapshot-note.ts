@@ -1,4 +1,4 @@
-import { decodeText, encodeText } from '@quorate/interface';
+import { decodeText, encodeText, invariant } from '@quorate/interface';
 import type { Path } from '../mutations/patches/writes.ts';
 import type { Fields } from '../shape/fields.ts';
 import type { Traits } from './object-traits.ts';
@@ -19,6 +19,8 @@ export interface Note extends ShapeNote {
   readonly traits: Traits;
   /** The id of the last patch. With it, the JSON has the lines of `jsonLines`. */
   readonly head?: string | undefined;
+  /** True if the JSON has those lines, although commands have changed the state last. A reader that ignores this parses it as one text. */
+  readonly isInLines?: true | undefined;
   /** The version of the state. Only the answer to a read has it. */
   readonly version?: number | undefined;
 }
@@ -40,13 +42,15 @@ export interface ShapeNote {
 const digits = [0x20, 0x09, 0x0a, 0x0d];
 
 export function writeNote({ due, holes, rules, traits, head, ...others }: Note): string {
-  const shape = (others.fields ?? others.isBlank ?? others.version) === undefined ? [] : [[others]];
+  const shape = (others.fields ?? others.isBlank ?? others.version ?? others.isInLines) === undefined ? [] : [[others]];
   if (due + holes.length + rules + traits.length + shape.length === 0) return '';
   const optional = head === undefined && shape.length === 0 ? [] : [head === undefined ? [] : [head], ...shape];
   // Preview 5 reads the first two items and Preview 6 five, provided that the last item is a list.
   const bytes = encodeText(JSON.stringify([due, holes, rules, traits, ...optional]));
   const digitAt = (i: number): number => digits[((bytes[i >> 2] as number) >> (2 * (i & 3))) & 3] as number;
-  return decodeText(Uint8Array.from({ length: 4 * bytes.length }, (_, i) => digitAt(i))) ?? '';
+  const text = decodeText(Uint8Array.from({ length: 4 * bytes.length }, (_, i) => digitAt(i)));
+  invariant(text !== undefined, 'the note of a snapshot must fit into a string');
+  return text;
 }
 
 /** Takes the whole text of a snapshot. */

@@ -57,9 +57,9 @@ export class StateRules {
     if (!this.#keepsUndefined) this.#holes.sweep(state);
   }
 
-  /** Returns the text of a snapshot, from a valid state and its JSON. */
-  noted(state: object, json: string, shape: ShapeNote): string {
-    return writeNote({ ...this.#holes.pending(state), rules: this.#named, traits: traitsOf(state), ...shape }) + json;
+  /** Returns what precedes the JSON of a valid state in a snapshot. */
+  note(state: object, more: ShapeNote & Pick<Note, 'isInLines'>): string {
+    return writeNote({ ...this.#holes.pending(state), rules: this.#named, traits: traitsOf(state), ...more });
   }
 
   /** Completes the state that was parsed from the text of a snapshot. */

@@ -3,20 +3,19 @@ import type { Stamp, StateMachine } from '@quorate/interface';
 import { isPromise } from '@quorate/interface/internal';
 import type { PatchedState } from '../mutations/patched-state.ts';
 import type { Output, StateDefinition } from '../state-definition.ts';
-import { plainSize } from './plain-size.ts';
+import { maxListItems, maxObjectKeys, tooManyItems, tooManyKeys } from '../state-limits.ts';
+import { plainSize, stateWeight } from './plain-size.ts';
 import { tryWithLessStack } from './stack-trial.ts';
 import { StateDraft } from './state-draft.ts';
 
 /** A command needs so many values to fill the stack by recursion over them, or so many bytes by a text that is spread. */
 const large = { values: 1000, bytes: 65_536 } as const;
 const [comma, bracket, brace] = [0x2c, 0x5b, 0x7b];
-/** A state counts double, because its snapshot is one text on the heap. */
-const weight = 2;
 const discard: Output = { emit: () => undefined };
 
 interface PlainGuards extends Required<Pick<StateMachine, 'memoryUse' | 'grows'>> {
-  /** Throws if a command would overflow the stack of `apply`, and so stop every member. */
-  readonly checkStack: (command: Uint8Array, stamp: Pick<Stamp, 'clusterMs' | 'wallMs' | 'version'>) => void;
+  /** Throws if a command would overflow the stack of `apply`, and so stop every member, or take an object or a list beyond its limit. */
+  readonly checkEffect: (command: Uint8Array, stamp: Pick<Stamp, 'clusterMs' | 'wallMs' | 'version'>) => void;
 }
 
 /** Returns the methods that keep a plain state within the heap and the stack. */
@@ -25,18 +24,22 @@ export function plainGuards<State extends object, Command>(
   current: () => State,
   patches: Pick<PatchedState, 'bytes' | 'grows'>,
 ): PlainGuards {
-  const tryOnDraft = (command: Uint8Array, stamp: Stamp): StateDraft<State> => {
-    const draft = new StateDraft(current());
+  const tryOnDraft = (command: Uint8Array, stamp: Stamp, draft = new StateDraft(current())): StateDraft<State> => {
     const reply = definition.apply(draft.state, JSON.parse(decodeText(command) ?? '') as Command, stamp, discard);
     // An async function is reported when the command is applied. Unhandled, its rejection here would end the process first.
     if (isPromise(reply)) reply.then(undefined, () => undefined);
     return draft;
   };
   let bytes = 0;
+  /** The sizes of the objects and lists that have reached half of their limit: as last measured, plus what the commands since should add. */
+  let counts: WeakMap<object, number> | undefined;
+  const onCount = (owner: object, count: number): unknown =>
+    2 * count >= limitOf(owner) && (counts ??= new WeakMap()).set(owner, count);
   return {
     memoryUse() {
       try {
-        bytes = weight * (patches.bytes ?? plainSize(current()));
+        counts = undefined;
+        bytes = stateWeight * (patches.bytes ?? plainSize(current(), onCount));
       } catch {
         // Replies and snapshots report a state that contains itself. Its last size stands until it is repaired.
       }
@@ -50,11 +53,30 @@ export function plainGuards<State extends object, Command>(
         return undefined;
       }
     },
-    checkStack(command, stamp) {
-      if (definition.trial ?? isLarge(command))
-        tryWithLessStack(command.length, () => tryOnDraft(command, { ordinal: 0, index: 0, ...stamp }));
+    checkEffect(command, stamp) {
+      if (!(definition.trial ?? (counts !== undefined || isLarge(command)))) return;
+      const draft = new StateDraft(current());
+      tryWithLessStack(command.length, () => tryOnDraft(command, { ordinal: 0, index: 0, ...stamp }, draft));
+      if (counts !== undefined) addGains(counts, draft);
     },
   };
+}
+
+function limitOf(owner: object): number {
+  return Array.isArray(owner) ? maxListItems : maxObjectKeys;
+}
+
+/** Adds the effect of a command to the counts. Throws, and adds nothing, if it would take one of them beyond its limit. */
+function addGains(counts: WeakMap<object, number>, draft: StateDraft<object>): void {
+  const next = new Map<object, number>();
+  for (const [owner, gain] of draft.gains()) {
+    const count = counts.get(owner);
+    if (count === undefined) continue;
+    if (gain > 0 && count + gain > limitOf(owner))
+      throw new RangeError(Array.isArray(owner) ? tooManyItems('a list', count + gain) : tooManyKeys('an object', count + gain));
+    next.set(owner, count + gain);
+  }
+  for (const [owner, count] of next) counts.set(owner, count);
 }
 
 function isLarge(json: Uint8Array): boolean {

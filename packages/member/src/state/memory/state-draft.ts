@@ -34,6 +34,15 @@ export class StateDraft<State extends object> {
     return bytes;
   }
 
+  /** Yields each object and list that was touched, with the number of values that it has gained. It also works once the draft has ended. */
+  *gains(): Generator<readonly [owner: object, gain: number], void> {
+    for (const [original, { changes }] of this.views) {
+      let gain = 0;
+      for (const [key, value] of changes) gain += Number(value !== deleted) - Number(Object.hasOwn(original, key));
+      yield [original, gain];
+    }
+  }
+
   private touch(): void {
     if (++this.touches > maxTouches) throw new Error('the command touches too much of the state to be tried');
   }

@@ -207,13 +207,15 @@ export class PatchedState implements Patches {
     return this.history === 'patches' ? this.#snapshots.hash(this.#owner.state) : undefined;
   }
 
-  restore(whole: SnapshotSink, version: number): SnapshotSink {
+  /** `whole` gets a snapshot that is one text, and `ofCommands` the state of any other without patches. */
+  restore(whole: SnapshotSink, ofCommands: (state: object, note: Note) => void, version: number): SnapshotSink {
     this.restoresOneText = false;
     const write = (chunk: Uint8Array): void => {
       this.restoresOneText = true;
       whole.write(chunk);
     };
     return slicedRestore({ ...whole, write }, (state, note, { bytes, wideKeys }) => {
+      if (note.isInLines === true) return ofCommands(state, note);
       this.#owner.shape.restored(note, true);
       this.failure = this.#upgrade = undefined;
       this.close();

@@ -1,10 +1,11 @@
 import { isContainer } from '../mutations/patches/store.ts';
 import type { Path } from '../mutations/patches/writes.ts';
+import { ObjectSet } from '../object-set.ts';
 import { isPlain, maxDepth, plainProblem, stateProblems } from '../plain-data.ts';
 import { keysAt, type KeysOf, pathAt, type Steps, walk } from './walk.ts';
 
 /** Like `plainProblem` for a state, in steps. It adds the objects that it has visited to `seen`. */
-export function* problemInSteps(state: object, keysOf: KeysOf, seen: Set<object> = new Set()): Steps<string | undefined> {
+export function* problemInSteps(state: object, keysOf: KeysOf, seen: ObjectSet = new ObjectSet()): Steps<string | undefined> {
   let problem: string | undefined;
   const steps = walk(state, true, keysOf, (value, key, { keys }, levels) => {
     if (problem !== undefined) return undefined;
@@ -12,7 +13,7 @@ export function* problemInSteps(state: object, keysOf: KeysOf, seen: Set<object>
     else if (isScalar(value) || (value === undefined && keys !== undefined)) return undefined;
     else if (!isContainer(value) || !isPlain(value) || (!Array.isArray(value) && Object.getOwnPropertySymbols(value).length > 0))
       problem = plainProblem(value, 'state', pathAt(levels));
-    else if (seen.size === seen.add(value).size) problem = pathAt(levels) + stateProblems.repeated;
+    else if (!seen.add(value)) problem = pathAt(levels) + stateProblems.repeated;
     else if (levels.length > maxDepth) problem = pathAt(levels) + stateProblems.tooDeep;
     return problem === undefined || undefined;
   });
@@ -29,11 +30,11 @@ function isScalar(value: unknown): boolean {
 
 /** Returns the path at which a state holds an object, or undefined. It also ends for a state that contains itself. */
 export function* pathOf(wanted: object, state: object, keysOf: KeysOf): Steps<string | undefined> {
-  const seen = new Set<object>();
+  const seen = new ObjectSet();
   let path: string | undefined;
   const steps = walk(state, true, keysOf, (value, _key, _level, levels) => {
     if (value === wanted) path ??= pathAt(levels);
-    return (path === undefined && isContainer(value) && seen.size < seen.add(value).size) || undefined;
+    return (path === undefined && isContainer(value) && seen.add(value)) || undefined;
   });
   for (const _ of steps) {
     if (path !== undefined) break;

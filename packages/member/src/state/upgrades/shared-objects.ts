@@ -1,4 +1,5 @@
 import { isContainer } from '../mutations/patches/store.ts';
+import type { ObjectSet } from '../object-set.ts';
 import type { Steps } from './walk.ts';
 
 /** Of each run, only so many new objects are remembered. A constant that all records share is among the first. */
@@ -13,7 +14,7 @@ const strangers = new WeakMap<object, WeakSet<object>>();
  */
 export function* sharedObject(
   definition: { readonly initial?: object },
-  objects: Set<object>,
+  objects: ObjectSet,
   made: readonly object[],
 ): Steps<object | undefined> {
   for (const [i, object] of made.entries()) {

@@ -28,6 +28,7 @@ export function trialOf(
     from: shape.version,
     to,
     latest,
+    room: definition.upgrade && shape.context?.upgradeRoom(),
     unstored: shape.unstored(),
     obstacle:
       renamedField &&

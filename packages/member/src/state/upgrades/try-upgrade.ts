@@ -1,15 +1,19 @@
 import { at } from '@quorate/interface';
 import { isPromise } from '@quorate/interface/internal';
-import type { TrialResult, TrialStep } from '@quorate/replica/internal';
+import type { TrialResult, TrialStep, UpgradeRoom } from '@quorate/replica/internal';
+import { stateWeight } from '../memory/plain-size.ts';
 import { directStore, isContainer } from '../mutations/patches/store.ts';
 import { type Path, pathText } from '../mutations/patches/writes.ts';
+import { ObjectSet } from '../object-set.ts';
 import { plainHash } from '../plain-hash.ts';
 import { textOf } from '../plain-values.ts';
 import type { Default } from '../shape/fields.ts';
 import { assignmentOf } from '../shape/lost-fields.ts';
 import type { StateDefinition } from '../state-definition.ts';
 import { copyAsTree, copyExactly } from './copies.ts';
+import { type Extent, extentOf, oversizedPart } from './extent.ts';
 import { addHidden, watchMissing } from './missed-fields.ts';
+import { minSampled, sampleOf } from './samples.ts';
 import { pathOf, problemInSteps } from './searches.ts';
 import { sharedObject } from './shared-objects.ts';
 import { isWorthATurn, type Upgrade } from './upgraded-tree.ts';
@@ -19,6 +23,8 @@ export interface Trial extends Upgrade {
   readonly definition: Upgrade['definition'] & Partial<Pick<StateDefinition<object, never, unknown>, 'initial' | 'runsOnLeader'>>;
   /** Returns the state as it is by now. Default: `state`. */
   readonly latest?: () => Pick<Upgrade, 'state' | 'treeKeys'>;
+  /** Default: any result fits into memory. */
+  readonly room?: UpgradeRoom | undefined;
   /** The defaults that a deploy which this data has missed may have stored. Given only if `initial` may have been edited. */
   readonly unstored?: readonly Default[] | undefined;
   /** Says why `upgrade` must not run on this data. */
@@ -35,7 +41,12 @@ interface Copy {
 }
 
 const hashStepsPerTurn = 16;
-const uncopied = 'the state cannot be copied';
+/** Each sample is this many times as large as the last. The heap has room for so many times a state that is within its limit. */
+const sampleFactor = 4;
+/** The beginnings of the problems after which no further copy may be tried. */
+const [uncopied, unfit] = ['the state cannot be copied', 'the result of upgrade does not fit'];
+const moreHeap = 'a larger heap (NODE_OPTIONS=--max-old-space-size=MIB) or more memory';
+const noRoom = `this process has too little memory left for the copies that an upgrade needs. Delete data, or restart it with ${moreHeap}.`;
 
 /** Upgrades a copy of a state, in steps. The state must not change after a step that yields `copying`. */
 export function* tryUpgrade(trial: Trial, isWatched = true): Generator<TrialStep, TrialResult> {
@@ -44,7 +55,7 @@ export function* tryUpgrade(trial: Trial, isWatched = true): Generator<TrialStep
   if (obstacle !== undefined) return { problem: obstacle };
   const result = yield* plainRun(trial);
   // After a failure, the watch may find the reason.
-  const needsWatch = result.problem === undefined ? isWatched : !result.problem.startsWith(uncopied);
+  const needsWatch = result.problem === undefined ? isWatched : ![uncopied, unfit].some((one) => result.problem?.startsWith(one));
   if (unstored === undefined || !needsWatch) return result;
   const problem = yield* missingProblem(trial, unstored, result.problem);
   return problem === undefined ? result : { problem };
@@ -52,15 +63,58 @@ export function* tryUpgrade(trial: Trial, isWatched = true): Generator<TrialStep
 
 /** Runs `upgrade` on the same ordinary objects as the activation will. */
 function* plainRun(trial: Trial): Generator<TrialStep, TrialResult> {
+  const { room } = trial;
+  if (room?.canAllocate(room.usedBytes) === false) return { problem: `${uncopied}: ${noRoom}` };
   let copy: Copy;
   try {
     copy = yield* copying(copyOf(trial));
   } catch (error) {
     return { problem: `${uncopied}: ${textOf(error)}` };
   }
-  const before = yield* hashOf(copy);
-  const problem = (yield* run(trial, copy)) ?? (yield* resultProblem(trial, copy));
-  return problem === undefined ? { hashes: [before, yield* hashOf(copy)] } : { problem };
+  const [before, extent] = [yield* hashOf(copy), yield* extentOf(copy.state, copy.keysOf)];
+  const failure = (yield* sampleProblem(trial, copy, extent)) ?? (yield* run(trial, copy));
+  if (failure !== undefined) return { problem: failure };
+  // The activation holds the result twice.
+  const fit = yield* fitOf(trial, copy, extent, 1);
+  const problem = fit.problem ?? (yield* resultProblem(trial, copy));
+  if (problem !== undefined) return { problem };
+  room?.reserve(stateWeight * Math.max(fit.bytes - extent.bytes, 0));
+  return { hashes: [before, yield* hashOf(copy)] };
+}
+
+/**
+ * Runs `upgrade` on ever larger samples of the state. Nothing can interrupt that function, so a result that would exhaust the heap must show
+ * on a part that does not. Any other failure proves nothing, because `upgrade` may rely on what a sample lacks.
+ */
+function* sampleProblem(trial: Trial, whole: Copy, extent: Extent): Steps<string | undefined> {
+  let stride = 1;
+  while (trial.room !== undefined && stride * sampleFactor * minSampled <= extent.values) stride *= sampleFactor;
+  for (; stride > 1; stride /= sampleFactor) {
+    const { state, values } = yield* sampleOf(whole.state, whole.keysOf, stride);
+    // The state has no large objects or lists to thin out.
+    if (values > extent.values / 2) break;
+    const sample: Copy = { state, made: [], keysOf: Object.keys };
+    yield* run(trial, sample);
+    const { problem } = yield* fitOf(trial, sample, extent, sampleFactor - 1);
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+/** Measures what `upgrade` has made. The process must have room for so many `moreCopies` of it. A full state may keep its size. */
+function* fitOf(
+  { room }: Trial,
+  { state, keysOf }: Copy,
+  before: Extent,
+  moreCopies: number,
+): Steps<{ bytes: number; problem: string | undefined }> {
+  const maxBytes = Math.max((room?.maxBytes ?? Infinity) / stateWeight, before.bytes);
+  const after = yield* extentOf(state, keysOf, maxBytes);
+  let problem = oversizedPart(before, after);
+  if (room !== undefined && after.bytes > maxBytes)
+    problem ??= `it needs more than the ${stateWeight * maxBytes} bytes that the memory of ${room.name} allows this state. Let upgrade add less, delete data, or restart ${room.name} with ${moreHeap}.`;
+  else if (room?.canAllocate(moreCopies * after.bytes) === false) problem ??= noRoom;
+  return { bytes: after.bytes, problem: problem && `${unfit}: ${problem}` };
 }
 
 /** Runs `upgrade` on another copy, to learn which missing fields it reads. `failure` is the problem of the plain run. */
@@ -92,7 +146,7 @@ function* copying<Result>(steps: Steps<Result>): Generator<TrialStep, Result> {
 
 function* copyOf({ state, treeKeys }: Pick<Upgrade, 'state' | 'treeKeys'>): Steps<Copy> {
   const made: object[] = [];
-  if (treeKeys === undefined) return { state: yield* copyExactly(state, made), made, keysOf: Object.keys };
+  if (treeKeys === undefined) return { state: yield* copyExactly(state, made), made, keysOf: rememberingKeys() };
   const listed = new Map<object, readonly string[]>();
   const tree = yield* copyAsTree(state, treeKeys, { made, listed });
   return { state: tree.state, made, keysOf: (object) => listed.get(object) ?? Object.keys(object) };
@@ -139,7 +193,7 @@ function* returnProblem(result: object, { state, made }: Copy, version: number):
 }
 
 function* resultProblem(trial: Trial, { state, made, keysOf }: Copy): Steps<string | undefined> {
-  const objects = new Set<object>();
+  const objects = new ObjectSet();
   const problem = yield* problemInSteps(state, keysOf, objects);
   // Only commands can have left an invalid value, for which `upgrade` is not to blame.
   const isOld =

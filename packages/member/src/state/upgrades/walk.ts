@@ -13,6 +13,7 @@ export interface Level<Data> {
   readonly keys: readonly string[] | undefined;
   readonly length: number;
   readonly data: Data;
+  /** The position of the next value. A visitor may raise it to skip values. */
   next: number;
 }
 
@@ -58,10 +59,10 @@ export function pathAt(levels: readonly Level<unknown>[]): string {
 }
 
 /** For a state that no longer changes. V8 lists the keys of a wide object in one long step, so that is done only once. */
-export function rememberingKeys(): KeysOf {
+export function rememberingKeys(keysOf: KeysOf = Object.keys): KeysOf {
   const wide = new Map<object, readonly string[]>();
   return (object) => {
-    const keys = wide.get(object) ?? Object.keys(object);
+    const keys = wide.get(object) ?? keysOf(object);
     if (keys.length > maxNarrowKeys) wide.set(object, keys);
     return keys;
   };

@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import { plainSize, slotSize } from '../../memory/plain-size.ts';
-import { isContainer, type Properties } from '../patches/store.ts';
+import { isContainer, type Properties, type View } from '../patches/store.ts';
 import type { FrozenView } from './frozen-view.ts';
 import { maxNarrowKeys, WideKeys } from './wide-keys.ts';
 
@@ -8,11 +8,13 @@ import { maxNarrowKeys, WideKeys } from './wide-keys.ts';
 const lineLength = 16_384;
 const valueLength = 16;
 
+type LineView = View & Pick<FrozenView, 'hasChanged'>;
+
 /**
  * Yields the JSON of a state in lines that can be parsed one by one. A line opens an object or a list, has whole members of it, or closes
  * it. The comma between members begins a line. Each line is complete without the state, which may change between two lines.
  */
-export function* jsonLines(container: object, view: FrozenView, prefix = ''): Generator<string, undefined> {
+export function* jsonLines(container: object, view: LineView, prefix = ''): Generator<string, undefined> {
   const keys = Array.isArray(container) ? undefined : view.keys(container);
   const { length } = keys ?? view.items(container as unknown[]);
   yield prefix + (keys === undefined ? '[' : '{');
@@ -31,7 +33,7 @@ export function* jsonLines(container: object, view: FrozenView, prefix = ''): Ge
 }
 
 /** Returns a negative number if a value does not fit, or if any part of the value has changed. */
-function roomAfter(value: unknown, view: FrozenView, room: number): number {
+function roomAfter(value: unknown, view: LineView, room: number): number {
   let left = room - valueLength - (typeof value === 'string' ? value.length : 0);
   if (!isContainer(value)) return left;
   if (view.hasChanged(value)) return -1;
