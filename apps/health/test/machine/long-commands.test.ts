@@ -129,6 +129,24 @@ describe('a command on many records', () => {
     expect(reads[0]?.json).toHaveLength(left);
   });
 
+  it('delays a long list whose turn to be sent comes between its slices', async () => {
+    const cluster = await startCluster({ size: 1 });
+    const member = cluster.leader();
+    member.execute({ op: 'transact', operations: names.map((key) => ({ verb: 'set', key })) });
+    const stuck = Array.from({ length: 16 }, () => member.begin('GET /v1/kv/?recurse&stale', '', { isStuck: true }));
+    const queued = member.begin('GET /v1/kv/?recurse&stale');
+    cluster.advance(100);
+    const { table } = member.machine.state.keys;
+    const remove = table.delete.bind(table);
+    table.delete = (id) => {
+      if (member.machine.isMidCommand) stuck.pop()?.destroy();
+      remove(id);
+    };
+    member.http('DELETE /v1/kv/a/?recurse');
+    cluster.until(() => queued.isDone);
+    expect([stuck.length, queued.status]).toEqual([0, 404]);
+  });
+
   it('delays an answer of DNS until its end', async () => {
     const driver = withServices();
     const member = { machine: driver.machine, self: { name: 'n2' }, host: { monotonicMs: () => 0, endOfTurn: setImmediate } };
