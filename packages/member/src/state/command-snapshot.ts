@@ -13,7 +13,11 @@ const maxOneTextBytes = 2 ** 20;
 const maxStringLength = 2 ** 29 - 24;
 
 /** Returns the parts of the snapshot of a state that commands change. It is made at once, because they change the state in place. */
-export function commandSnapshot({ state, shape }: CurrentState<object>, rules: StateRules): Uint8Array[] {
+export function commandSnapshot(
+  { state, shape }: CurrentState<object>,
+  rules: StateRules,
+  maxOldBytes: number = maxStringLength,
+): Uint8Array[] {
   checkState(state);
   // A reader recognizes a blank state by its text.
   if (shape.isBlank || plainSize(state) <= maxOneTextBytes)
@@ -21,7 +25,7 @@ export function commandSnapshot({ state, shape }: CurrentState<object>, rules: S
   const keys = rememberingKeys((object) => Object.keys(object).filter((key) => Reflect.get(object, key) !== undefined));
   const parts = [encodeText(rules.note(state, { ...shape.noted(false), isInLines: true }))];
   for (const line of jsonLines(state, { ...directStore, keys, hasChanged: () => false })) parts.push(encodeText(`${line}\n`));
-  if (parts.reduce((sum, { length }) => sum + length, 0) > maxStringLength && shape.context?.allAreAfterPreview8() === false)
+  if (parts.reduce((sum, { length }) => sum + length, 0) > maxOldBytes && shape.context?.allAreAfterPreview8() === false)
     throw new RangeError('Preview 8 cannot read a snapshot of 512 MiB or more. Upgrade and start all members, or delete data');
   return parts;
 }

@@ -1,6 +1,7 @@
 import { decodeText, encodeText, type SnapshotReader, type StateMachine } from '@quorate/interface';
 import { applicationOf } from '@quorate/replica/internal';
 import { describe, expect, it } from 'vitest';
+import { commandSnapshot } from '../../src/state/command-snapshot.ts';
 import { readNote } from '../../src/state/deploys/snapshot-note.ts';
 import { joined } from '../../src/state/joined.ts';
 import { ObjectSet } from '../../src/state/object-set.ts';
@@ -69,6 +70,17 @@ describe('the snapshot of a state with commands', () => {
     expect([Object.isFrozen(frozen), Object.getPrototypeOf(bare)]).toEqual([true, null]);
     expect(() => restore(copy, chunks.slice(0, -1))).toThrow(SyntaxError);
   });
+});
+
+it('a snapshot that is too long for Preview 8 waits until no member has that release', () => {
+  const bytesOf = (isUpgraded: boolean, maxOldBytes: number): number => {
+    const shape = { isBlank: false, noted: () => ({}), context: { allAreAfterPreview8: () => isUpgraded } };
+    return joined(commandSnapshot({ state: ['x'.repeat(2 ** 20)], shape } as never, { note: () => '' } as never, maxOldBytes))
+      .length;
+  };
+  const bytes = bytesOf(true, 0);
+  expect(bytesOf(false, bytes)).toBe(bytes);
+  expect(() => bytesOf(false, bytes - 1)).toThrow('Upgrade and start all members');
 });
 
 it.each([
