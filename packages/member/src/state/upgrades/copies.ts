@@ -38,7 +38,7 @@ export function* copyAsTree(state: object, keysOf: KeysOf, { made, listed, wideK
     if (isOpen && (levels.length > maxDepth + 1 || levels.some((level) => level.owner === given)))
       throw new TypeError(`the state is more than ${maxDepth} levels deep, or contains itself`);
     // A list that has grown by single items would keep spare room.
-    const copy = isOpen ? (Array.isArray(given) ? [...sequenceOf(given).slice()] : {}) : asJson(given);
+    const copy = isOpen ? (Array.isArray(given) ? sequenceOf(given).slice() : {}) : asJson(given);
     if (copy === undefined && keys !== undefined) return undefined;
     (owner as Properties)[key] = copy ?? null;
     if (isWide) wideKeys?.written(owner, key, copy);
