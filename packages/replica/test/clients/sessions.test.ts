@@ -59,6 +59,18 @@ describe.each(kinds)('native clients over %s', (_name, kind) => {
     expect(cluster.elected().machine.applied).toEqual([]);
   });
 
+  test('a command that its member has repeated may have been applied before its session expired', () => {
+    const cluster = new Cluster(kind).start();
+    const leader = cluster.elected();
+    cluster.level();
+    const client = new ManualClient(cluster, cluster.follower().id);
+    const { proposed } = leader.replica.status().counters;
+    client.commands(1, ['append log a'], 77);
+    cluster.world.until(() => leader.replica.status().counters.proposed > proposed, 'the leader has the command');
+    cluster.crash(leader.id);
+    expect(client.next(1)).toEqual([{ number: 1, code: sessionExpired, text: '' }]);
+  });
+
   test('sessions survive snapshots and restarts of every member', () => {
     const cluster = new Cluster(kind, { snapshotCount: 10 }).start();
     cluster.elected();
