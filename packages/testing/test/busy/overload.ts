@@ -23,7 +23,7 @@ export interface Setting {
   readonly maxInFlight?: number;
 }
 
-interface Caller {
+export interface Caller {
   execute(command: typeof book, options: { timeoutMs: number }): Promise<unknown>;
   read(query: typeof scan, options: { timeoutMs: number }): Promise<unknown>;
 }

@@ -1,6 +1,7 @@
 // Under lasting overload, calls with a short timeout must not starve behind those with a long one.
 import { expect, test } from 'vitest';
 import { testCluster } from '../../src/index.ts';
+import type { Caller } from './overload.ts';
 import { book, scan, shop, times } from './shop.ts';
 
 type Path = 'leader' | 'follower' | 'client' | 'full client';
@@ -15,8 +16,8 @@ async function compete(path: Path, kind: Kind, callersByTimeout: Record<number, 
   const leader = await cluster.leader();
   const follower = leader.name === 'n1' ? cluster.members.n2 : cluster.members.n1;
   const client = cluster.connect(path === 'full client' ? { maxInFlight: 4 } : {});
-  const caller = path === 'leader' ? leader : path === 'follower' ? follower : client;
-  for (let i = 0; i < 10; i++) await caller.execute(book);
+  const caller: Caller = path === 'leader' ? leader : path === 'follower' ? follower : client;
+  for (let i = 0; i < 10; i++) await caller.execute(book, { timeoutMs: 5000 });
   const startMs = cluster.now();
   const run = async ([timeout, callers]: [string, number]) => {
     const [counts, options] = [{ ok: 0, failed: 0 }, { timeoutMs: Number(timeout) }];
