@@ -1,13 +1,13 @@
 import type { ApplySink, Stamp, StateMachine, Tenure } from '@quorate/interface';
-import { beginStep } from './begin-step.ts';
-import { handlers, type Command } from './commands.ts';
+import type { Command } from './commands.ts';
 import { addsData, memoryUseOf } from './growth.ts';
 import { HealthState } from './health-state.ts';
 import { decodeJson, encodeJson } from './json.ts';
+import { runCommand } from './run-command.ts';
 import { expireSessions } from './sessions/expire-sessions.ts';
 import { runSlice, type Sliced } from './slices.ts';
 import { readSnapshot, restoreSnapshot } from './snapshot.ts';
-import type { HealthEvent, Step } from './step.ts';
+import type { HealthEvent } from './step.ts';
 
 /** Starts work that only the leader does, and returns the function that stops it. A restore stops it and starts it again. */
 export type LeaderTask = (tenure: Tenure) => () => void;
@@ -25,11 +25,7 @@ export interface HealthStateMachine extends StateMachine {
   whileLeader(task: LeaderTask): () => void;
 }
 
-type Handler = (step: Step, command: object) => unknown;
-
-const handlerOf = new Map(Object.entries(handlers) as [string, Handler][]);
 const nothing = new Uint8Array(0);
-const eventsPerBatch = 256;
 
 /** Creates the state machine of the health-check service, with an empty state. */
 export function healthStateMachine(): HealthStateMachine {
@@ -39,29 +35,16 @@ export function healthStateMachine(): HealthStateMachine {
   let tenure: Tenure | undefined;
   const listeners = new Set<(events: readonly HealthEvent[]) => void>();
   const tasks = new Map<LeaderTask, (() => void) | undefined>();
-  const restartTasks = (): void => {
-    for (const [task, stop] of tasks) {
-      stop?.();
-      tasks.set(task, tenure && task(tenure));
-    }
+  const publish = (events: readonly HealthEvent[]): void => {
+    for (const listener of listeners) listener(events);
   };
   const settle = (events: readonly HealthEvent[] | undefined): void => {
     isMidCommand = false;
     for (const table of state.tables.values()) table.settle();
-    if (events) for (const listener of listeners) listener(events);
+    if (events) publish(events);
   };
   function* run(bytes: Uint8Array, stamp: Stamp, out: ApplySink): Sliced {
-    const command = decodeJson(bytes) as { readonly op?: string } | null | undefined;
-    const events: HealthEvent[] = [];
-    const step = yield* beginStep(state, stamp, (event) => events.push(event));
-    const result = command && handlerOf.get(command.op ?? '')?.(step, command);
-    const reply = result instanceof Iterator ? yield* result as Sliced<unknown> : result;
-    if (out.awaited) out.reply(encodeJson(reply));
-    for (let start = 0; start < events.length; start += eventsPerBatch) {
-      const batch = events.slice(start, start + eventsPerBatch);
-      for (const listener of listeners) listener(batch);
-      yield batch.length;
-    }
+    yield* runCommand(state, bytes, stamp, out, publish);
     settle(isMidCommand ? [] : undefined);
   }
   const machine: HealthStateMachine = {
@@ -89,7 +72,7 @@ export function healthStateMachine(): HealthStateMachine {
     query: () => nothing,
     duties(next) {
       tenure = next;
-      restartTasks();
+      restartTasks(tasks, tenure);
     },
     recoveryCommand: () => ({ command: encodeJson({ op: 'recover' }), version: 2 }),
     snapshot: (version = 3) => ({ ...readSnapshot(state), version }),
@@ -99,7 +82,7 @@ export function healthStateMachine(): HealthStateMachine {
     restore: () =>
       restoreSnapshot((restored) => {
         state = restored;
-        restartTasks();
+        restartTasks(tasks, tenure);
         settle([{ kind: 'restored' }]);
       }),
     subscribe(listener) {
@@ -116,4 +99,11 @@ export function healthStateMachine(): HealthStateMachine {
   };
   machine.whileLeader((current) => expireSessions(machine, current));
   return machine;
+}
+
+function restartTasks(tasks: Map<LeaderTask, (() => void) | undefined>, tenure: Tenure | undefined): void {
+  for (const [task, stop] of tasks) {
+    stop?.();
+    tasks.set(task, tenure && task(tenure));
+  }
 }

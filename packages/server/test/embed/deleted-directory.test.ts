@@ -129,19 +129,19 @@ describe.skipIf(process.platform === 'win32').each(kinds)('%s', (_, open) => {
   });
 });
 
-describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses files which its memory can replace', (_, open) => {
-  /** Opens a counter at 1 that has a snapshot, which the close before has taken. */
-  async function withSnapshot(more = {}) {
-    const first = await open();
-    await first.counter.execute('', call);
-    await first.closeInTime();
-    const second = await open(more);
-    expect(await second.counter.read(({ total }) => total, call)).toBe(1);
-    return second;
-  }
+/** Opens a counter at 1 that has a snapshot, which the close before has taken. */
+async function withSnapshot(open, more = {}) {
+  const first = await open();
+  await first.counter.execute('', call);
+  await first.closeInTime();
+  const second = await open(more);
+  expect(await second.counter.read(({ total }) => total, call)).toBe(1);
+  return second;
+}
 
+describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses files which its memory can replace', (_, open) => {
   test.each(losses)('writes %s anew while it is idle, without a scrub', async (pattern, needed) => {
-    const { closeInTime } = await withSnapshot({ scrubIntervalMs: 0 });
+    const { closeInTime } = await withSnapshot(open, { scrubIntervalMs: 0 });
     const count = find(needed).length;
     erase(pattern);
     await logged(/was deleted, so it is written anew/u);
@@ -153,7 +153,7 @@ describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses files w
   });
 
   test.each(losses)('writes %s anew if it closes at once', async (pattern) => {
-    const { closeInTime } = await withSnapshot();
+    const { closeInTime } = await withSnapshot(open);
     erase(pattern);
     await closeInTime();
     const again = await open();
@@ -163,7 +163,7 @@ describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses files w
 
   /** Deletes the snapshot of a disk that takes no new one, and waits until the counter refuses commands. */
   async function withdrawn() {
-    const opened = await withSnapshot();
+    const opened = await withSnapshot(open);
     const { rename } = disk;
     const fault = vi
       .spyOn(disk, 'rename')
@@ -198,7 +198,7 @@ describe.skipIf(process.platform === 'win32').each(kinds)('%s that loses files w
   });
 
   test('fails its close if it cannot replace its deleted snapshot', async () => {
-    const { closeInTime } = await withSnapshot({ onFailure() {} });
+    const { closeInTime } = await withSnapshot(open, { onFailure() {} });
     erase('**/*.snapshot');
     vi.spyOn(disk, 'rename').mockImplementation((_from, _to, done) => done(failure('E_DISK_IO', 'no rename', 74)));
     await expect(closeInTime()).rejects.toThrow(/E_SNAP_MISSING: .+ was not written anew/u);

@@ -18,7 +18,7 @@ import {
   type TxnResult,
 } from './op-result.ts';
 import { checkRevision, keyRange, range, withVersions } from './range.ts';
-import { readsTooMuch } from './reply-limit.ts';
+import { readsTooMuch } from './reads-too-much.ts';
 
 /** A txn with the branches that its comparisons selected, before any operation runs. */
 interface PlannedTxn {
