@@ -88,7 +88,7 @@ it('a burst stops exactly at the limit of keys, the leader lists the map at most
   const keys = vi.spyOn(Object, 'keys');
   onTestFinished(() => keys.mockRestore());
   const calls = ['a', 'b', 'c', 'd', 'a'].map((key) => cluster.get('b').execute({ type: 'add', key } as never));
-  const message = expect.stringMatching(/state\.seen would have 400001 keys, but an object may have 400000.*crc32/u) as unknown;
+  const message = expect.stringMatching(/state\.seen would have 250001 keys, but an object may have 250000.*crc32/u) as unknown;
   expect(await cluster.world.run(Promise.allSettled(calls))).toMatchObject([
     ...times(3, { value: 1 }),
     { reason: { code: 'E_TOO_LARGE', outcome: 'not-applied', message } },
