@@ -35,9 +35,7 @@ export function healthStateMachine(): HealthStateMachine {
   let tenure: Tenure | undefined;
   const listeners = new Set<(events: readonly HealthEvent[]) => void>();
   const tasks = new Map<LeaderTask, (() => void) | undefined>();
-  const publish = (events: readonly HealthEvent[]): void => {
-    for (const listener of listeners) listener(events);
-  };
+  const publish = (events: readonly HealthEvent[]): void => listeners.forEach((listener) => listener(events));
   const settle = (events: readonly HealthEvent[] | undefined): void => {
     isMidCommand = false;
     for (const table of state.tables.values()) table.settle();
