@@ -218,7 +218,10 @@ function buildScene(setup: SimulationSetup): SimulationContext {
   const ofAll = [
     nemesis.observer,
     nemesis.copies.observer,
-    failStop(ledger, (member, code) => nemesis.mayFail(member, code), setup.prepareMayThrow),
+    failStop(ledger, (member, code) => nemesis.mayFail(member, code), {
+      prepareMayThrow: setup.prepareMayThrow,
+      hasMemoryLimit: (plan.program?.memoryLimitBytes ?? 0) > 0,
+    }),
   ];
   const { changesAtOnce, isUnique } = setup;
   const observers = groupInvariants(ledger, { crc32, genesis: cluster.genesis, changesAtOnce, isUnique, hashEvery, hashOf });

@@ -21,7 +21,8 @@ const plan: Plan = {
 };
 
 test('one run moves from commands and upgrades, beside a leader task, watchers and a full state', () => {
-  const { violations, marks, ending } = serviceSubject(raft, 'mutations').run(plan);
+  // The first trial meets the full state, so the run must last until the next one.
+  const { violations, marks, ending } = serviceSubject(raft, 'mutations').run({ ...plan, chaosMs: 10_000 });
   expect({ violations, ending }).toEqual({ violations: [], ending: 'live' });
   expect(marks['state upgraded']).toBe(1);
   expect(marks['patch after a command']).toBe(marks['command after a patch'] + 1);
@@ -30,6 +31,7 @@ test('one run moves from commands and upgrades, beside a leader task, watchers a
     'watcher woken',
     'payment refused for memory',
     'full state freed',
+    'upgrade refused for memory',
     'used id rejected',
   ] as const)
     expect(marks[mark], mark).toBeGreaterThan(0);

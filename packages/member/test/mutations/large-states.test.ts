@@ -7,6 +7,7 @@ const base = { name: 'pages', initial: { pages: [] as string[], last: { count: 0
 type Pages = typeof base.initial;
 const functions = {
   fill: (state: Pages) => state.pages.push(...times(32, 'x'.repeat(32_768))),
+  fillLess: (state: Pages) => state.pages.push(...times(31, 'x'.repeat(32_768))),
   count: (state: Pages) => ++state.last.count,
 };
 const states = {
@@ -54,12 +55,13 @@ it('close takes a snapshot after commands, but none after patches alone', async 
 });
 
 it.each([
-  ['commands', [expect.stringContaining('does not fit')]],
-  ['mutations', []],
-] as const)('an install needs room for the whole text only if it has no lines (%s)', async (kind, errors) => {
+  ['commands', 'fillLess', [expect.stringContaining('does not fit')]],
+  ['commands', 'fill', []],
+  ['mutations', 'fillLess', []],
+] as const)('an install needs room for the whole text only if it has no lines (%s, %s)', async (kind, type, errors) => {
   const cluster = await filled(states[kind], 0);
   cluster.crash('c');
-  await cluster.send('a', { type: 'fill' });
+  await cluster.send('a', { type });
   await cluster.world.run(cluster.get('a').snapshot());
   cluster.memory = { limit: onHeap(9e6), capacity: onHeap(9e6), allocated: () => onHeap(8e6), collectGarbage() {} };
   const member = await cluster.open('c');

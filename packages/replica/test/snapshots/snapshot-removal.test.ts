@@ -31,6 +31,7 @@ class Scenario {
       now: () => this.nowMs,
       post: (task: () => void) => task(),
       standing: {},
+      diskHealth: { noteSnapshotLost() {} },
       roster: { config: { learners: [] } },
       options: { transport: {}, stateMachine: {}, storage: { snapshots: files }, host, limits, snapshotCount: 10 },
     } as unknown as Member<object>;

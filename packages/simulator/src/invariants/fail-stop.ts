@@ -18,6 +18,7 @@ const copyCode = 'E_HISTORY_SPLIT';
 const applicationErrors = /^(E_STATE_MACHINE: |a callback that this member was given threw: )/u;
 
 const prepareError = 'E_STATE_MACHINE: prepare of ';
+const upgradeTooLarge = /^E_STATE_MACHINE: version \d+ .* the result of upgrade does not fit: it needs more than/u;
 
 /** Matches the log line about a mutation that has thrown what may be a programming error, such as a `TypeError`. */
 export const mutationError: RegExp = /^E_STATE_MACHINE: (?:a|the) mutation /u;
@@ -47,7 +48,7 @@ export const brokenMutationRule: RegExp = new RegExp(
 export function failStop(
   ledger: Ledger,
   mayFail: (member: MemberId, code: string) => boolean,
-  prepareMayThrow = false,
+  { prepareMayThrow, hasMemoryLimit }: Partial<Record<'prepareMayThrow' | 'hasMemoryLimit', boolean | undefined>> = {},
 ): Observer {
   const failed = new Set<string>();
   const hasFailed = (id: MemberId, lives: number): boolean => failed.size > 0 && failed.has(`${id}/${lives}`);
@@ -70,7 +71,8 @@ export function failStop(
   };
 
   function checkException({ id }: MemberRecord, text: string): void {
-    if (prepareMayThrow && text.startsWith(prepareError)) return;
+    if (prepareMayThrow === true && text.startsWith(prepareError)) return;
+    if (hasMemoryLimit === true && upgradeTooLarge.test(text)) return;
     if (!mutationError.test(text)) ledger.violate('clean-end', `member ${id}: ${text}`);
     // Any other exception of a mutation changes nothing, and may be how the program refuses a call.
     else if (brokenMutationRule.test(text)) ledger.violate('mutation-returns', `member ${id}: ${text}`);

@@ -20,6 +20,7 @@ export const mutationMarks = [
   'watcher told of a gap',
   'payment refused for memory',
   'full state freed',
+  'upgrade refused for memory',
   'slow calls with nothing else wrong',
   'long mutation refused',
 ] as const;
