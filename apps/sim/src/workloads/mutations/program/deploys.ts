@@ -37,12 +37,13 @@ export function checkActivation({ cluster, nemesis, world }: SimulationContext):
     return replica.status().machine.versionInForce < (parts?.stateMachine.version ?? 1);
   };
   const sinceMs = world.time.nowMs;
+  let maxMs = activationMs;
   while (!nemesis.copies.isDivided && cluster.present.every(isWaiting) && world.runUntil(world.time.nowMs + pollMs)) {
     const refusers = cluster.present
       .flatMap(({ replica }) => replica?.status() ?? [])
       .filter(({ failedUpgrade }) => failedUpgrade);
     if (refusers.some(({ memory }) => memory !== undefined && memory.usedBytes + upgradeBytes > memory.limitBytes)) return;
-    const maxMs = activationMs + (refusers.length > 0 ? retryMs : 0);
+    if (refusers.length > 0) maxMs = activationMs + retryMs;
     if (world.time.nowMs - sinceMs >= maxMs)
       return world.ledger.violate('progress', `all members have had a new version for ${maxMs} ms, but it is not active`);
   }
