@@ -82,11 +82,11 @@ test('a reply or an event that is too large ends only its call or its iteration'
 
 describe.each(Object.entries({ commands, mutations }))('with %s, large replies to other clients', (_, state) => {
   /** Returns the number of sessions that a quiet client needs for two calls, and the number that each member has afterwards. */
-  async function sessionsAfterLargeReplies(cluster: Cluster): Promise<readonly number[]> {
+  async function sessionsAfterLargeReplies(cluster: Cluster, before = 0): Promise<readonly number[]> {
     const quiet = cluster.connect(['a']);
-    expect(await cluster.world.run(quiet.execute(add as never))).toBe(1);
+    expect(await cluster.world.run(quiet.execute(add as never))).toBe(before + 1);
     for (let i = 0; i < 9; i++) await cluster.world.run(cluster.connect(['b']).execute({ ...add, reply: 2_000_000 } as never));
-    expect(await cluster.world.run(quiet.execute(add as never))).toBe(11);
+    expect(await cluster.world.run(quiet.execute(add as never))).toBe(before + 11);
     cluster.crash('b');
     await cluster.world.run((await cluster.open('b')).ready());
     const members = [...cluster.members.values()];
@@ -101,7 +101,7 @@ describe.each(Object.entries({ commands, mutations }))('with %s, large replies t
     expect(await sessionsAfterLargeReplies(await new Cluster({ state }).start())).toEqual([1, 10, 10, 10]);
   });
 
-  test('end sessions while a member runs an older release, and a quiet client then opens another', async () => {
+  test('end sessions only while a member runs an older release, and a quiet client then opens another', async () => {
     const cluster = new Cluster({ state });
     const transport = cluster.network.transport('memory://c');
     const start = transport.start.bind(transport);
@@ -114,5 +114,10 @@ describe.each(Object.entries({ commands, mutations }))('with %s, large replies t
     await cluster.roles();
     await cluster.world.run(cluster.get('a').transferLeadership('a'));
     expect(await sessionsAfterLargeReplies(cluster)).toEqual([2, 9, 9, 9]);
+
+    await cluster.world.run(cluster.get('c').close());
+    await cluster.world.run((await cluster.open('c')).ready());
+    expect((await cluster.roles())[0]).toBe('a');
+    expect((await sessionsAfterLargeReplies(cluster, 11))[0]).toBe(1);
   });
 });

@@ -1,6 +1,6 @@
 import { decodeText, encodeText, type SnapshotReader, type StateMachine } from '@quorate/interface';
 import { applicationOf } from '@quorate/replica/internal';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { commandSnapshot } from '../../src/state/command-snapshot.ts';
 import { readNote } from '../../src/state/deploys/snapshot-note.ts';
 import { joined } from '../../src/state/joined.ts';
@@ -114,7 +114,11 @@ it.each([
 
 it('a set of objects may exceed the size of one Set', () => {
   const [set, objects] = [new ObjectSet(2), times(5, 0).map((_, i) => ({ i }))];
-  expect([...objects, ...objects].map((object) => set.add(object))).toEqual([...times(5, true), ...times(5, false)]);
+  const add = vi.spyOn(Set.prototype, 'add');
+  const added = [...objects, ...objects].map((object) => set.add(object));
+  const sizes = add.mock.contexts.map((one) => (one as Set<object>).size);
+  add.mockRestore();
+  expect([added, Math.max(...sizes)]).toEqual([[...times(5, true), ...times(5, false)], 2]);
   for (const i of [0, 4]) set.delete(objects[i]!);
   expect([...set]).toEqual(objects.slice(1, 4));
 });

@@ -118,6 +118,22 @@ test('status, members and alarms are open to any user, but not to anonymous clie
   }
 });
 
+test('a user lists the leases only if it may read all their keys', async () => {
+  const { ann, root } = await guarded();
+  const lease = await root.grant();
+  await root.put('d', 'v', { lease });
+  expect((await ann.call('Lease/LeaseLeases')).leases).toEqual([{ ID: lease }]);
+  await root.put('w', 'v', { lease: await root.grant() });
+  await expect(ann.call('Lease/LeaseLeases')).rejects.toThrow(denied);
+});
+
+test('a role that is deleted and added again is not granted to its former users', async () => {
+  const { root } = await guarded();
+  await root.call('Auth/RoleDelete', { role: 'ann' });
+  await root.call('Auth/RoleAdd', { name: 'ann' });
+  expect((await root.call('Auth/UserGet', { name: 'ann' })).roles).toEqual([]);
+});
+
 test('a change to the empty password locks a user out', async () => {
   const { root, login } = await guarded();
   await root.call('Auth/UserChangePassword', { name: 'ann' });

@@ -24,6 +24,16 @@ test.each([1, 3000])('a page at a fixed revision costs what it returns, after %i
   }
 });
 
+test('the first count at an old revision visits its range in slices', () => {
+  const store = new MvccStore({ keys: 10, bytes: 100 });
+  for (const round of [0, 1, 2]) {
+    for (let i = 0; i < 100; i++) store.put(keyOf(i), keyOf(round));
+    store.commit();
+  }
+  const request = RangeRequest.create({ key: keyOf(0), rangeEnd: keyOf(999), countOnly: true, revision: 2 });
+  expect([...range(store, request, store.revision)].length).toBeGreaterThanOrEqual(10);
+});
+
 test('a page within a command does not fix the count of its revision, which later operations still change', () => {
   const store = new MvccStore();
   const request = RangeRequest.create({ key: keyOf(0), rangeEnd: keyOf(99), limit: 1, revision: 2 });
