@@ -76,7 +76,7 @@ export class Call {
   get isStale(): boolean {
     const maxStaleMs = parseDuration(this.query.get('max_stale') || '0');
     if (maxStaleMs === undefined) throw new HttpError(400, 'Invalid max_stale value: use a duration, such as "5s".');
-    return this.query.has('stale') && maxStaleMs <= 0;
+    return this.query.isOn('stale') && maxStaleMs <= 0;
   }
 
   /** Logs the inputs that the route has not read, once for each member. A call that has failed may not have come to them. */

@@ -49,6 +49,14 @@ it.each([
   expect(replica.status().ordinal).toBe(ordinal);
 });
 
+it('takes a flag with the value false as absent', async () => {
+  const { http } = (await startCluster({ size: 1 })).leader();
+  for (const key of ['a', 'a/b']) http(`PUT /v1/kv/${key}`, 'old');
+  expect(http('GET /v1/kv/a?recurse=no&keys=0&raw=false&stale=false&consistent').json).toMatchObject([{ Key: 'a' }]);
+  expect([http('DELETE /v1/kv/a?recurse=flase').status, http('DELETE /v1/kv/a?recurse=false').status]).toEqual([400, 200]);
+  expect(http('GET /v1/kv/a?keys').json).toEqual(['a/b']);
+});
+
 it('lets no client fill the log with names of fields', async () => {
   const cluster = await startCluster({ size: 1 });
   const names = Array.from({ length: 200 }, (_, i) => `${'_'.repeat(i % 20)}Sh${'_'.repeat(i / 20)}ell`);

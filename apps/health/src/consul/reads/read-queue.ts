@@ -24,7 +24,7 @@ export class ReadQueue {
 
   /** Adds `read` once this member's state is as fresh as the call demands, or answers with the cluster's error. */
   addWhenFresh(call: Call, read: () => void): void {
-    const isConsistent = call.query.has('consistent');
+    const isConsistent = call.query.isOn('consistent');
     if (!call.isStale) return readBarrier(this.#member, (error) => call.proceed(error, () => this.add(call, read)));
     if (isConsistent) throw new HttpError(400, 'Cannot specify ?stale with ?consistent, conflicting semantics.');
     this.add(call, read);

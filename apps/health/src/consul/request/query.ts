@@ -1,3 +1,5 @@
+import { HttpError } from '../http-error.ts';
+
 /** The parameters of a request. Like `Fields`, it knows which of them nobody has asked for. */
 export class Query extends URLSearchParams {
   readonly #read: string[] = [];
@@ -12,6 +14,14 @@ export class Query extends URLSearchParams {
 
   override getAll(name: string): string[] {
     return super.getAll(this.#noted(name));
+  }
+
+  /** True if the query has this flag, unless its value is a spelling of false. Throws a 400 for a value that is neither true nor false. */
+  isOn(name: string): boolean {
+    const value = this.get(name) ?? 'false';
+    if (/^(?:false|f|0|no|off)$/iu.test(value)) return false;
+    if (/^(?:true|t|1|yes|on)?$/iu.test(value)) return true;
+    throw new HttpError(400, `Invalid value for ${name}: use true or false.`);
   }
 
   unread(): string[] {

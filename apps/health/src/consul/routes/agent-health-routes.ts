@@ -20,7 +20,7 @@ const worstFirst = ['maintenance', 'critical', 'warning'] as const;
 function serve(call: Call, by: 'ID' | 'name'): void {
   restOf(call, `service ${by}`);
   // A load balancer must not drop all instances because the cluster is electing a leader.
-  if (!call.query.has('consistent')) call.query.set('stale', '');
+  if (!call.query.isOn('consistent')) call.query.set('stale', '');
   call.read(undefined, ({ catalog }) => ({ index: catalog.checkTable.index, ...healthOf(call, catalog, by) }));
 }
 

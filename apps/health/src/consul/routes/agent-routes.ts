@@ -2,7 +2,7 @@ import type { CheckDefinition, CheckRecord, CheckStatus, ServiceRecord } from '.
 import type { RegistrationReply } from '../../machine/catalog/service-commands.ts';
 import type { Call } from '../call.ts';
 import { readCheck, readService, refuseSerfHealth, statusOf } from '../catalog/definitions.ts';
-import { isOn, restOf } from '../catalog/parameters.ts';
+import { restOf } from '../catalog/parameters.ts';
 import { checkView, jsonObject, serviceView } from '../catalog/views.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
 import type { Route } from '../route.ts';
@@ -35,7 +35,7 @@ function registerService(call: Call): void {
   if (service.name.includes('.')) call.warnOnce('DNS ignores a service whose "Name" has a dot. Use a hyphen instead.');
   if (service.address !== '' && !familyOf(service.address) && !isDomainName(service.address))
     call.warnOnce('DNS ignores an instance whose "Address" is neither an IP address nor a host name.');
-  const replaceChecks = isOn(call, 'replace-existing-checks');
+  const replaceChecks = call.query.isOn('replace-existing-checks');
   const node = call.member.self.name;
   if (!replaceChecks) refuseSurplusChecks(call, service.id, checks);
   const register = (): void =>

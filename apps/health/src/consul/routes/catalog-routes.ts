@@ -3,7 +3,7 @@ import type { Catalog } from '../../machine/catalog/catalog.ts';
 import type { CheckRecord, NodeRecord, ServiceRecord } from '../../machine/catalog/records.ts';
 import type { Call } from '../call.ts';
 import { inListOrder } from '../catalog/in-list-order.ts';
-import { isOn, restOf } from '../catalog/parameters.ts';
+import { restOf } from '../catalog/parameters.ts';
 import { catalogServiceView, checkView, jsonObject, nodeView, serviceView } from '../catalog/views.ts';
 import { jsonList, type JsonList } from '../reads/read.ts';
 import type { Route } from '../route.ts';
@@ -68,7 +68,7 @@ function readService(
 }
 
 function listHealth(call: Call): void {
-  const needsPassing = isOn(call, 'passing');
+  const needsPassing = call.query.isOn('passing');
   readService(call, call.query.getAll('tag'), (catalog, instances) => {
     const byNode = new Map(catalog.nodes().map(({ name }) => [name, catalog.checksOf(name, '')]));
     const rows = instances

@@ -24,7 +24,7 @@ export function entryJson({ key, value, flags, lockIndex, session, createIndex, 
 function serveOrRedirect(call: Call, serve: (call: Call) => void): void {
   const { target, query, rest, response } = call;
   if (!target.path.includes('//')) return serve(call);
-  const isTree = query.has('recurse') || query.has('keys');
+  const isTree = query.isOn('recurse') || query.isOn('keys');
   // The redirect of `DELETE /v1/kv//?recurse` would delete every key.
   if (serve === remove && isTree) return serve(call);
   call.whenFresh(() => {
@@ -38,12 +38,12 @@ function serveOrRedirect(call: Call, serve: (call: Call) => void): void {
 
 function get(call: Call): void {
   const { query, rest } = call;
-  if (query.has('keys') || query.has('recurse')) return call.read({ prefix: `key/${rest}` }, ({ keys }) => list(call, keys));
+  if (query.isOn('keys') || query.isOn('recurse')) return call.read({ prefix: `key/${rest}` }, ({ keys }) => list(call, keys));
   const key = keyOf(call);
   call.read({ topic: `key/${key}` }, ({ keys }) => {
     const entry = keys.get(key);
     if (entry === undefined) return { index: keys.table.index, status: 404 };
-    if (!query.has('raw')) return { index: entry.modifyIndex, list: jsonList([entry], entryJson) };
+    if (!query.isOn('raw')) return { index: entry.modifyIndex, list: jsonList([entry], entryJson) };
     // A browser must not run a stored value as a page of this origin.
     call.response.setHeader('X-Content-Type-Options', 'nosniff').setHeader('Content-Security-Policy', 'sandbox');
     return { index: entry.modifyIndex, raw: Buffer.from(entry.value, 'base64') };
@@ -54,14 +54,14 @@ function list({ query, rest: prefix }: Call, keys: Keys): ReadResult {
   const { entries, modifyIndex } = keys.list(prefix);
   const index = Math.max(modifyIndex, keys.table.index);
   // Consul still accepts the misspelling of its first versions.
-  const separator = query.has('keys') ? (query.get('separator') ?? query.get('seperator') ?? '') : '';
+  const separator = query.isOn('keys') ? (query.get('separator') ?? query.get('seperator') ?? '') : '';
   if (entries.length === 0) {
     // As in Consul, any write ends the wait. Spring Cloud Consul watches its prefixes in turn, and most of them are empty.
     const empty = { index: Math.max(index, keys.writeIndex), watch: { prefix: 'key/' } };
     // Consul lists the names of an empty store as `[]`.
-    return prefix === '' && query.has('keys') ? { ...empty, json: [] } : { ...empty, status: 404 };
+    return prefix === '' && query.isOn('keys') ? { ...empty, json: [] } : { ...empty, status: 404 };
   }
-  if (!query.has('keys')) return { index, list: jsonList(entries, entryJson) };
+  if (!query.isOn('keys')) return { index, list: jsonList(entries, entryJson) };
   return {
     index,
     // A query that goes on waiting needs only the index.
@@ -123,7 +123,7 @@ function casOf(call: Call): number | undefined {
 }
 
 function onlyOneOf<Name extends string>({ query }: Call, ...names: Name[]): Name | undefined {
-  const given = names.filter((name) => query.has(name));
+  const given = names.filter((name) => (name === 'recurse' ? query.isOn(name) : query.has(name)));
   if (given.length > 1) throw new HttpError(400, `Conflicting flags: ${given.join(', ')}. Use only one of them.`);
   return given[0];
 }
