@@ -70,8 +70,7 @@ export const refusalTexts: Readonly<Record<RefusalCode, string>> = {
   E_NOT_HELD: 'the session does not hold the lock with this token. It was lost or released: acquire it again.',
   E_PATH: `a node lock cannot be created at this path. Use a valid path such as /locks/a that is not under /zookeeper or an ephemeral znode, and has fewer than ${treeLimits.lockChildren} children.`,
   E_ACL: 'the ACL of a znode denies access. Log in as a user that it names, or add world:anyone or your IP address to the ACL.',
-  E_QUOTA:
-    'the znode would exceed a quota, the limit of a session, the size limit of the tree or the memory limit. Delete some znodes.',
+  E_QUOTA: `the znode would exceed a quota, the size limit of the tree, the memory limit, or the ${treeLimits.ephemerals} ephemeral znodes of a session. Delete some znodes, or for the last of these use another session.`,
   E_MEMORY:
     'the cluster has reached its memory limit. Delete znodes or release locks, or add memory to the member that has the least. A full disk lowers that limit.',
 };

@@ -80,7 +80,7 @@ describe('the trial of an upgrade', () => {
   it('lets a state beyond its limit keep its size', () => {
     const renaming = (name: string) => (state: Shop) => Object.values(state.users).map((user) => (user.name = name));
     expect(problemOf(shop(100), renaming('M'), { maxBytes: 0 })).toBeUndefined();
-    expect(problemOf(shop(100), renaming('MM'), { maxBytes: 0 })).toContain('does not fit');
+    expect(problemOf(shop(100), renaming('MM'), { maxBytes: 0 })).toContain('the state has now, which fill the memory of a');
   });
 
   it.each<[string, (state: Shop, text: () => string) => unknown]>([
@@ -88,6 +88,10 @@ describe('the trial of an upgrade', () => {
     [
       'a list that refers to a map',
       ({ orders, users }, text) => orders.map((one) => (one.note = users[one.user]!.name + text())),
+    ],
+    [
+      'a map that refers to a list',
+      ({ orders, users }, text) => Object.values(users).map((one) => (one.note = orders[4000]!.user + text())),
     ],
   ])('makes only a few times the limit, if the result for %s would be a hundred times that', (_, upgrade) => {
     const [state, runs] = [shop(4096), [] as number[]];

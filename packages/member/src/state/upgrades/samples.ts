@@ -15,9 +15,9 @@ export function* sampleOf(state: object, keysOf: KeysOf, stride: number): Steps<
   const top: object[] = [];
   let values = 0;
   yield* walk<Part>(state, { copy: top, stride }, keysOf, (value, key, level) => {
-    const { owner, keys, length, data } = level;
+    const { owner, length, data } = level;
     const step = Math.max(Math.floor(Math.min(data.stride, length / minSampled)), 1);
-    if (step > 1 && level.next === 1 && keys !== undefined) lookUpIn(owner, data.copy, keysOf);
+    if (step > 1 && level.next === 1) lookUpIn(owner, data.copy, keysOf);
     level.next = Math.min(level.next + step - 1, length);
     const copy = isContainer(value) ? (Array.isArray(value) ? [] : {}) : value;
     if (Array.isArray(data.copy)) data.copy.push(copy);
@@ -32,7 +32,9 @@ export function* sampleOf(state: object, keysOf: KeysOf, stride: number): Steps<
 function lookUpIn(original: object, sample: object, keysOf: KeysOf): void {
   const get = (prototype: object, key: string): unknown => {
     if (!Object.hasOwn(original, key)) return Reflect.get(prototype, key, sample);
-    return ((sample as Properties)[key] = finish(sampleOf(Reflect.get(original, key) as object, keysOf, 1)).state);
+    const { state } = finish(sampleOf(Reflect.get(original, key) as object, keysOf, 1));
+    // Storing an item would make the list as long as the original.
+    return Array.isArray(sample) ? state : ((sample as Properties)[key] = state);
   };
-  Object.setPrototypeOf(sample, new Proxy(Object.prototype, { get }));
+  Object.setPrototypeOf(sample, new Proxy(Object.getPrototypeOf(sample) as object, { get }));
 }

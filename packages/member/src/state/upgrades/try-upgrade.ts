@@ -111,9 +111,13 @@ function* fitOf(
   const maxBytes = Math.max((room?.maxBytes ?? Infinity) / stateWeight, before.bytes);
   const after = yield* extentOf(state, keysOf, maxBytes);
   let problem = oversizedPart(before, after);
-  if (room !== undefined && after.bytes > maxBytes)
-    problem ??= `it needs more than the ${stateWeight * maxBytes} bytes that the memory of ${room.name} allows this state. Let upgrade add less, delete data, or restart ${room.name} with ${moreHeap}.`;
-  else if (room?.canAllocate(moreCopies * after.bytes) === false) problem ??= noRoom;
+  if (room !== undefined && after.bytes > maxBytes) {
+    const limit =
+      maxBytes > before.bytes
+        ? `the memory of ${room.name} allows this state`
+        : `the state has now, which fill the memory of ${room.name}`;
+    problem ??= `it needs more than the ${stateWeight * maxBytes} bytes that ${limit}. Let upgrade add less, delete data and wait up to 5 minutes for the next trial, or restart ${room.name} with ${moreHeap}.`;
+  } else if (room?.canAllocate(moreCopies * after.bytes) === false) problem ??= noRoom;
   return { bytes: after.bytes, problem: problem && `${unfit}: ${problem}` };
 }
 
