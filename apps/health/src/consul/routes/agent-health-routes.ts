@@ -1,7 +1,7 @@
 import type { Catalog } from '../../machine/catalog/catalog.ts';
 import { isMaintenance, maintenanceId, type CheckRecord, type ServiceRecord } from '../../machine/catalog/records.ts';
 import type { Call } from '../call.ts';
-import { restOf } from '../catalog/parameters.ts';
+import { restOf } from '../request/rest-of.ts';
 import { serviceView } from '../catalog/views.ts';
 import { HttpError } from '../http-error.ts';
 import { jsonList, type ReadResult } from '../reads/read.ts';

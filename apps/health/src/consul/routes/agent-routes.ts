@@ -2,7 +2,7 @@ import type { CheckDefinition, CheckRecord, CheckStatus, ServiceRecord } from '.
 import type { RegistrationReply } from '../../machine/catalog/service-commands.ts';
 import type { Call } from '../call.ts';
 import { readCheck, readService, refuseSerfHealth, statusOf } from '../catalog/definitions.ts';
-import { restOf } from '../catalog/parameters.ts';
+import { restOf } from '../request/rest-of.ts';
 import { checkView, jsonObject, serviceView } from '../catalog/views.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
 import type { Route } from '../route.ts';

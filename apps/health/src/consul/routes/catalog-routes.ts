@@ -3,7 +3,7 @@ import type { Catalog } from '../../machine/catalog/catalog.ts';
 import type { CheckRecord, NodeRecord, ServiceRecord } from '../../machine/catalog/records.ts';
 import type { Call } from '../call.ts';
 import { inListOrder } from '../catalog/in-list-order.ts';
-import { restOf } from '../catalog/parameters.ts';
+import { restOf } from '../request/rest-of.ts';
 import { catalogServiceView, checkView, jsonObject, nodeView, serviceView } from '../catalog/views.ts';
 import { jsonList, type JsonList } from '../reads/read.ts';
 import type { Route } from '../route.ts';

@@ -1,6 +1,6 @@
 import { maintenanceId, maintenanceSource } from '../../machine/catalog/records.ts';
 import type { Call } from '../call.ts';
-import { restOf } from '../catalog/parameters.ts';
+import { restOf } from '../request/rest-of.ts';
 import { HttpError } from '../http-error.ts';
 import type { Route } from '../route.ts';
 import { answerRegistration } from './agent-routes.ts';

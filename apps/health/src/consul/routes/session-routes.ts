@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Session, Sessions, SessionSettings } from '../../machine/sessions/sessions.ts';
 import type { Call } from '../call.ts';
 import { refuseFields } from '../catalog/definitions.ts';
-import { restOf } from '../catalog/parameters.ts';
+import { restOf } from '../request/rest-of.ts';
 import { HttpError, stateIsFull } from '../http-error.ts';
 import { jsonList } from '../reads/read.ts';
 import { parseDuration } from '../request/duration.ts';
