@@ -20,6 +20,16 @@ const onRocksdb: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** The quick tests of limits. They run in a small heap, in which a limit that is checked too late ends the worker. */
+const inSmallHeap = [
+  'packages/member/test/{mutations/limits,deploys/upgrade-limits,state/client-limits,state/large-command-states}.test.ts',
+  'packages/groups/test/limits/upgrade-memory.test.ts',
+  'packages/replica/test/apply/session-table.test.ts',
+  'apps/kv/test/store/limits.test.ts',
+  'apps/lock/test/{zookeeper/step-limits,machine/expiry-and-limits,http/listings}.test.ts',
+  'apps/health/test/consul/limits.test.ts',
+];
+
 /** Vitest does not apply `--root` and `--dir` to projects. */
 function requestedFolder(): string {
   const { values } = parseArgs({ options: { root: { type: 'string', short: 'r' }, dir: { type: 'string' } }, strict: false });
@@ -36,6 +46,9 @@ export default defineConfig(({ mode }) => {
   if (!isPrepared) removeUserSettings(process.env);
   const engine = mode === 'test' ? [] : ['packages/engine-rocksdb'];
   const library = chosen.filter((folder) => ![...services, ...integration, ...engine].includes(folder));
+  const ofChosen = (patterns: readonly string[]) =>
+    patterns.filter((files) => chosen.some((folder) => files.startsWith(`${folder}/`)));
+  const limitTests = mode === 'test' ? ofChosen(inSmallHeap) : [];
   const project = (name: string, folders: readonly string[], test: ViteUserConfig['test']) => {
     const included = folders.filter((folder) => chosen.includes(folder));
     return mergeConfig(testSettings(mode, included), { root, test: { name, ...test } });
@@ -43,19 +56,22 @@ export default defineConfig(({ mode }) => {
   // Outside `npm test`, clusters of real processes must not compete with the simulator for the cores, or they lose their leaders. They
   // share one queue, after the library's tests.
   const timed = mode === 'test' ? {} : { sequence: { groupOrder: 1 }, maxWorkers: clustersAtATime };
-  const tableTests = (onRocksdb[mode] ?? []).filter((files) => chosen.some((folder) => files.startsWith(`${folder}/`)));
   const tableOnRocksdb = project('table-on-rocksdb', [], {
     ...timed,
     env: { TEST_ENGINE: 'rocksdb' },
-    include: tableTests,
+    include: ofChosen(onRocksdb[mode] ?? []),
     exclude: ['**/half-failed-clusters.*'],
   });
   // Simulated clusters make much short-lived garbage, so a larger young generation saves CPU time. The services size theirs themselves.
-  const ofLibrary = project('library', library, { execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'] });
+  const ofLibrary = project('library', library, {
+    exclude: limitTests,
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
+  });
   // Each project starts a server of Vite, even if it has no files.
   const others = [
     project('integration', integration, timed),
-    project('services', services, timed),
+    project('services', services, { ...timed, exclude: limitTests }),
+    project('small-heap', [], { include: limitTests, isolate: true, execArgv: ['--max-old-space-size=256'] }),
     project('engine', engine, timed),
     tableOnRocksdb,
   ].filter((one) => one['test'].include.length > 0);
