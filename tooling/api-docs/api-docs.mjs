@@ -52,7 +52,7 @@ const app = await Application.bootstrap({
   entryPoints: [...entries.keys()].map((path) => path.replaceAll('\\', '/')),
   tsconfig: writeTsconfig([...entries.keys()]),
   readme: frontPage,
-  groupOrder: [...Object.keys(moduleGroups), 'Start here', 'Functions', 'Classes', 'Interfaces', '*', 'References', 'Deprecated'],
+  groupOrder: [...Object.keys(moduleGroups), 'Start here', 'Functions', 'Classes', 'Interfaces', '*', 'References'],
   navigation: { includeGroups: true, includeFolders: false },
   disableSources: true,
   excludeExternals: true,
@@ -72,10 +72,7 @@ app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => {
   for (const module of project.children) {
     const [group] = Object.entries(moduleGroups).find(([, pattern]) => pattern.test(module.name));
     setGroup(module, group);
-    for (const child of module.children ?? []) {
-      if (child.isDeprecated()) setGroup(child, 'Deprecated');
-      else if (firstNames.has(child.name)) setGroup(child, 'Start here');
-    }
+    for (const child of module.children ?? []) if (firstNames.has(child.name)) setGroup(child, 'Start here');
   }
 });
 

@@ -13,7 +13,8 @@ export default {
 export const embedded = `import assert from 'node:assert/strict';
 import { pathToFileURL } from 'node:url';
 import { rocksdb } from '@quorate/engine-rocksdb';
-import { connect, openMember, openNode, restoreBackup, statusPageFiles, verifyBackup } from '@quorate/server';
+import { connect, openMember, openNode, restoreBackup, verifyBackup } from '@quorate/server';
+import { statusPageFiles } from '@quorate/server/service';
 import parts from './parts.mjs';
 
 const [zeromq, ...ports] = process.argv.slice(2);

@@ -15,7 +15,3 @@ export type { EtcdServiceOptions, KvReplica } from './api/context.ts';
 export type { Http2ServerName } from './grpc/grpc-server.ts';
 export { publishMember } from './api/cluster/member-publisher.ts';
 export type { MemberPublisherOptions } from './api/cluster/member-publisher.ts';
-
-// Deprecated names.
-export { openEtcdDoor } from './deprecated.ts';
-export type { EtcdDoor, EtcdDoorOptions } from './deprecated.ts';

@@ -25,7 +25,3 @@ export { detectInjectedBug } from './injected-bugs/detect.ts';
 export type { BugDetectionReport } from './injected-bugs/detect.ts';
 export type { InjectedBug } from './injected-bugs/injected-bug.ts';
 export { injectedBugs } from './injected-bugs/catalogue.ts';
-
-// Deprecated names.
-export { hunt, plantedBugs } from './deprecated.ts';
-export type { HistoryJudgement, HuntReport, JudgedWorkload, Mark, MarkCounts, Plant, Shrunk } from './deprecated.ts';

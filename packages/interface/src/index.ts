@@ -122,16 +122,3 @@ export type {
   TransportPeer,
 } from './network/transport.ts';
 export { compareEpochs, noEpoch, sameEpoch } from './identifiers.ts';
-
-// Deprecated names.
-export { otherMachine } from './deprecated.ts';
-export type {
-  ChangeAsked,
-  KnownLives,
-  Life,
-  LivesAgreed,
-  MemberLives,
-  MetLife,
-  ProgressAsked,
-  Unprepared,
-} from './deprecated.ts';

@@ -60,6 +60,3 @@ export type { Operation } from './history/operation.ts';
 export type { RevisionModel, RevisionStore } from './checkers/revision-replay.ts';
 export { defaultShrinkOptions, shrinkViolation } from './search/shrink.ts';
 export type { ShrinkResult, ShrinkOptions } from './search/shrink.ts';
-
-// Deprecated names.
-export type { Fate, Fates, Shrunk, WatchWish } from './deprecated.ts';

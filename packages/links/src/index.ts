@@ -30,7 +30,3 @@ export { formatTcpUrl, parseTcpUrl } from './tcp-address.ts';
 export type { TcpAddress } from './tcp-address.ts';
 export { createWarningLog } from './warning-log.ts';
 export type { WarningLog } from './warning-log.ts';
-
-// Deprecated aliases.
-export { createTroubleLog, onePayload } from './deprecated.ts';
-export type { Door, TroubleLog } from './deprecated.ts';

@@ -12,7 +12,6 @@ export { ConsensusError } from '@quorate/interface';
 export type { Stamp } from '@quorate/interface';
 export type { MemberOf, StateMember } from './state/state-member.ts';
 export type { Member } from './member.ts';
-export type { CopyOf, StateView } from './deprecated.ts';
 export type { ExecuteOptions, MemberContact, PeerStatus, SnapshotInfo } from '@quorate/replica';
 export { defineState } from './state/define-state.ts';
 export { versionOf } from './state/shape/version-of.ts';

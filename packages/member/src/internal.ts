@@ -11,7 +11,6 @@ export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts
 export { reportIgnoredOptions } from './options/ignored-options.ts';
 export { hostsWithFaults, processWarnings } from './errors/process-warnings.ts';
 export { withExecute } from './leader-task/while-leader.ts';
-export type { AnyLeadership, TaskOf } from './leader-task/while-leader.ts';
 export type { ResultCopy, Selector } from './state/read-types.ts';
 export { wrappedMutations } from './state/mutations/wrapped-mutations.ts';
 export { whenReady } from './when-ready.ts';

@@ -10,7 +10,7 @@ import { changeSamples, repairSamples } from './repair/repair-samples.ts';
 import { certificateSamples, diskSamples, memorySamples } from './resource-samples.ts';
 import { slownessSamples } from './slowness-samples.ts';
 
-/** The journal statistics that only increase. Each is exported as a `_total` counter, and also under its released gauge name. */
+/** The journal statistics that only increase. Each is exported as a `_total` counter. */
 const journalCounters: ReadonlySet<string> = new Set(['batches', 'syncs', 'bytes', 'segmentWaits', 'tornBatches', 'rewrites']);
 
 /** Returns a collector of member metrics: role, log indexes, queues, journal, links and counters. `originMs` is the wall time of monotonic 0. */
@@ -92,12 +92,11 @@ function* journalSamples({ journal, isDiskStalled }: ReplicaStatus): Iterable<Me
     // A string value, such as the sync mode, is exported as the label of a constant gauge.
     if (typeof value === 'string')
       yield gauge(`quorate_journal_${snake(name)}`, 'A setting of the journal, given in the label.', 1, { value });
-    else yield gauge(`quorate_journal_${snake(name)}`, 'A statistic of the journal, as the storage reports it.', value);
-    if (typeof value === 'string') continue;
-    if (journalCounters.has(name))
+    else if (journalCounters.has(name))
       yield counter(`quorate_journal_${snake(name)}_total`, 'Counted since the start of the process.', value);
-    if (name.endsWith('Ms'))
+    else if (name.endsWith('Ms'))
       yield gauge(`quorate_journal_${snake(name.slice(0, -2))}_seconds`, 'The duration of a sync.', value / 1000);
+    else yield gauge(`quorate_journal_${snake(name)}`, 'A statistic of the journal, as the storage reports it.', value);
   }
 }
 

@@ -8,7 +8,7 @@ import { closable } from './disposal.ts';
 import type { Closable } from './disposal.ts';
 import { errorOf } from './errors/failures.ts';
 import { withExecute } from './leader-task/while-leader.ts';
-import type { AnyLeadership, LeaderTask, TaskOf } from './leader-task/while-leader.ts';
+import type { LeaderTask } from './leader-task/while-leader.ts';
 import type { OperatorCalls } from './operator-calls.ts';
 import { closeTimeoutMs } from './options/close-timeout.ts';
 
@@ -32,10 +32,7 @@ export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 
    * });
    * ```
    */
-  whileLeader<Given extends AnyLeadership = LeaderTask<Replica['execute']>>(
-    task: TaskOf<Given>,
-    options?: StopSignalOptions,
-  ): Promise<void>;
+  whileLeader(task: (leadership: LeaderTask<Replica['execute']>) => unknown, options?: StopSignalOptions): Promise<void>;
   /**
    * Moves leadership to the named voter, or without a name to the other voter that comes first in `preferredLeaders`, or else has
    * applied the most. Call it on any member. It resolves with the new leader's name once that member leads.

@@ -55,6 +55,3 @@ export type { StampedRecovery } from './backup/recovery-entries.ts';
 export { seedStorage } from './backup/seed-storage.ts';
 export type { InitialState, SeedOptions } from './backup/seed-storage.ts';
 export type { CapturedState, CaptureDone } from './backup/captured-state.ts';
-
-// Deprecated names.
-export type { LinkTrouble } from './deprecated.ts';

@@ -54,7 +54,3 @@ export type { DiskReport, MediumImage, BitFlip } from './disk/sim-medium.ts';
 // Running other programs on simulated machines.
 export { createMachines } from './machines.ts';
 export type { SimBoot, SimMachines } from './machines.ts';
-
-// Deprecated names.
-export { chanceKinds, claims, createChance, exceptCopies, soundDisk, sumOf } from './deprecated.ts';
-export type { Chance, Claim, LoopShape, Plants, ProcessLife, Rot, Scene } from './deprecated.ts';

@@ -54,9 +54,6 @@ import type { Done } from './io/whole-file.ts';
  * const storage = fileStorage({ directory: './n1.quorate' });
  * ```
  */
-export function fileStorage(options: GivenOptions): Storage;
-/** This signature comes last, so that `Parameters` gives {@link FileStorageOptions}. */
-export function fileStorage(options: FileStorageOptions): Storage;
 export function fileStorage(options: GivenOptions): Storage {
   return new FileStorage(resolveFileStorageOptions(options));
 }

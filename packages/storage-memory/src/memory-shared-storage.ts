@@ -13,9 +13,6 @@ import type { MemoryStorageOptions } from './memory-storage.ts';
  * Create a new storage for each simulated start. Throws `RangeError` (`E_USAGE`) on invalid options. `open` fails with
  * `E_DATA_KIND` if a plain member has used the medium.
  */
-export function memorySharedStorage(options?: Partial<MemoryStorageOptions>): SharedStorage;
-/** This signature comes last, so that `Parameters` gives {@link MemoryStorageOptions}. */
-export function memorySharedStorage(options: MemoryStorageOptions): SharedStorage;
 export function memorySharedStorage(options: Partial<MemoryStorageOptions> = {}): SharedStorage {
   return new MemorySharedStorage(resolveMemoryOptions('memorySharedStorage', options));
 }

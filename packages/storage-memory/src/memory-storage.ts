@@ -48,9 +48,6 @@ export const defaultMemoryStorageOptions: { readonly sync: MemorySync } = { sync
  * const member = await openMember({ name, members, state, storage: memoryStorage() });
  * ```
  */
-export function memoryStorage(options?: Partial<MemoryStorageOptions>): Storage;
-/** This signature comes last, so that `Parameters` gives {@link MemoryStorageOptions}. */
-export function memoryStorage(options: MemoryStorageOptions): Storage;
 export function memoryStorage(options: Partial<MemoryStorageOptions> = {}): Storage {
   return new MemoryStorage(resolveMemoryOptions('memoryStorage', options));
 }

@@ -50,7 +50,7 @@ describe.skipIf(lacksChromium)('the store’s status page', () => {
     expect(problems).toEqual([]);
     const metrics = await (await fetch(`${url}/metrics`)).text();
     expect(metrics).toMatch(/^etcd_network_peer_received_bytes_total [1-9]/mu);
-    const syncs = /^quorate_journal_syncs (\d+)/mu.exec(metrics)?.[1];
+    const syncs = /^quorate_journal_syncs_total (\d+)/mu.exec(metrics)?.[1];
     expect(metrics).toContain(`etcd_disk_wal_fsync_duration_seconds_count ${syncs}\n`);
   });
 

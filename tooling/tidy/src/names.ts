@@ -22,7 +22,7 @@ export function mainExports(files: readonly SourceFile[]): readonly Finding[] {
   for (const file of files.filter(isSource)) {
     const names = exportedNames(file);
     const [only] = names;
-    if (names.length !== 1 || only === undefined || ['index', 'deprecated'].includes(stem(file.path))) continue;
+    if (names.length !== 1 || only === undefined || stem(file.path) === 'index') continue;
     const words = wordsOf(only);
     const missing = stem(file.path)
       .split('-')

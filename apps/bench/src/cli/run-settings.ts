@@ -46,7 +46,6 @@ export function runSettings(values: ReadonlyMap<string, FlagValue>): RunSettings
     electionTimeoutMs: number('election-timeout', 1000),
     heartbeatMs: number('heartbeat-interval', 100),
     seed: number('seed', 1),
-    bootstrapResamples: 5000,
     limits,
   };
 }

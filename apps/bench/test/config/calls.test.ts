@@ -50,19 +50,8 @@ test('a TypeError of a mutation is a refusal, of which the report warns', async 
   ]);
 });
 
-test.each([
-  'a default',
-  'a default flag',
-  'default options',
-  'an optional number',
-  'a wrapped default',
-  'the id',
-  'a wrapped id',
-  'an id with a default',
-  'a call with a default',
-  'a call that is taken apart',
-])('a function whose second parameter is %s gets what it expects', async (workload) => {
-  expect(await simulated(workload, 0)).toMatchObject({ calls: [{ type: 'got 100', count: 100 }] });
+test('a function gets the id in its second argument, also if that has a default', async () => {
+  expect(await simulated('the id', 0)).toMatchObject({ calls: [{ type: 'got 100', count: 100 }] });
 });
 
 test.each([
@@ -71,6 +60,7 @@ test.each([
   ['unknown query', 0.5, /lacks the query "item"/u],
   ['no query', 0.5, /read must return an object with the "type" of a query/u],
   ['broken query', 0.5, /the query "broken" threw TypeError/u],
+  ['a parameter of its own', 0, /the second argument is \{ id \}/u],
   ['earlier calls', 0.5, /only fuzz has client and calls/u],
   ['refused queries', 1, /the query "price" threw Error: injected/u],
 ])('the workload "%s" is faulty', async (workload, readShare, text) => {

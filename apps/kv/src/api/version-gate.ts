@@ -27,9 +27,7 @@ export class VersionGate {
   }
 
   get isOpen(): boolean {
-    // A custom `KvReplica` may omit this field from its status.
-    return (this.wasOpen ||=
-      ((this.replica.status() as Partial<ReplicaStatus>).machine?.versionInForce ?? Infinity) >= this.version);
+    return (this.wasOpen ||= this.replica.status().machine.versionInForce >= this.version);
   }
 
   /**

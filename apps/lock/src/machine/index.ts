@@ -30,4 +30,3 @@ export { sessionKeyCommands } from './version-3.ts';
 export type { KeyedSessionFields, PresentedKey } from './version-3.ts';
 
 // Earlier names.
-export type { NodeEvent } from './deprecated.ts';

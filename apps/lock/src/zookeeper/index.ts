@@ -33,14 +33,3 @@ export { createFlags, errorCodes, eventTypes, permissions } from '../jute/codes.
 export type { AclEntry, Identity } from '../jute/records.ts';
 
 // Earlier names.
-export { Conversation, zooKeeperDesk } from './deprecated.ts';
-export type {
-  Answered,
-  ConnectWish,
-  ConversationParts,
-  Welcome,
-  Wire,
-  WireListener,
-  ZooKeeperDesk,
-  ZooKeeperDeskOptions,
-} from './deprecated.ts';

@@ -13,7 +13,7 @@ import type {
 import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
 import type { PlainMachine } from '@quorate/member/assembly';
 import { decodeResult, encodeQuery, rethrowWithAdvice, timedOf, withExecute } from '@quorate/member/internal';
-import type { AnyLeadership, ResultCopy, Selector, TaskOf } from '@quorate/member/internal';
+import type { ResultCopy, Selector } from '@quorate/member/internal';
 import { defaultReplicaLimits, toPromise } from '@quorate/replica';
 import type { CallOptions, Done, ExecuteOptions } from '@quorate/replica';
 import type { MachineFactory } from '../node/runtime-options.ts';
@@ -37,10 +37,7 @@ interface GroupBase<TaskExecute> {
    * replicas and leaders move. After a restore or a revival, tokens jump to the leader's clock in microseconds, so none repeats
    * unless that clock is behind the one of an earlier recovery. A group that is dropped and created again starts its tokens over.
    */
-  whileLeader<Given extends AnyLeadership = LeaderTask<TaskExecute>>(
-    task: TaskOf<Given>,
-    options?: StopSignalOptions,
-  ): Promise<void>;
+  whileLeader(task: (leadership: LeaderTask<TaskExecute>) => unknown, options?: StopSignalOptions): Promise<void>;
 }
 
 /**

@@ -29,20 +29,6 @@ export interface LeaderTask<Execute> extends Leadership {
   readonly execute: Execute;
 }
 
-/** What a test double of `whileLeader` must give to a task. */
-export interface AnyLeadership extends Leadership {
-  // oxlint-disable-next-line typescript/no-explicit-any -- No other type lets a test double omit the field and a task call it.
-  readonly execute?: any;
-}
-
-/**
- * The task of `whileLeader`. `Given` is never inferred, so a caller's task gets its default, a {@link LeaderTask}. Within a test double,
- * the condition resolves to its constraint, {@link AnyLeadership}. That task is a method, so that it may still ask for a `LeaderTask`.
- */
-export type TaskOf<Given> = Given extends { readonly execute: unknown }
-  ? (leadership: NoInfer<Given>) => unknown
-  : { task(leadership: AnyLeadership): unknown }['task'];
-
 type AnyExecute<Command, Reply> = (command: Command, options?: ExecuteOptions) => Promise<Reply>;
 
 /** Returns a task that gives `task` its own `execute`. */

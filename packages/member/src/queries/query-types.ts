@@ -15,20 +15,6 @@ export type QueryStamp = {
   readonly wallMs: number;
 };
 
-/**
- * Lets a test call a query of a definition with only the `version`, as released programs do. The outer condition also keeps the name of this
- * type out of the declarations that a program emits.
- */
-export type WithOptionalTime<Q> = string extends keyof Q
-  ? unknown
-  : {
-      readonly [Type in keyof Q]: Q[Type] extends (state: infer State, query: infer Query, stamp: QueryStamp) => infer Result
-        ? Q[Type] extends (state: State, query: Query, stamp: { readonly version: number }) => unknown
-          ? unknown
-          : (state: State, query: Query, stamp: { readonly version: number }) => Result
-        : unknown;
-    };
-
 /** The signature is declared as a method, so that a definition is assignable to one of a wider state. */
 interface Signature<State> {
   query(state: State, query: never, stamp: QueryStamp): unknown;

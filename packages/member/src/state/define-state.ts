@@ -5,7 +5,7 @@ import { typeOf, unknownType, withCommandTypes } from './deploys/command-checks.
 import { unstatedVersions } from './shape/unstated-versions.ts';
 import type { Output, StateDefinition } from './state-definition.ts';
 import { queryProblems } from '../queries/plain-reads.ts';
-import type { Queries, WithOptionalTime } from '../queries/query-types.ts';
+import type { Queries } from '../queries/query-types.ts';
 
 /** The functions that apply commands, by the commands' `type`. The rules for `StateDefinition.apply` hold for each. */
 export type Handlers<State> = Readonly<Record<string, (state: State, command: never, stamp: Stamp, out: Output) => unknown>>;
@@ -90,7 +90,7 @@ const optionNames = (
  */
 export function defineState<State extends object, H extends VersionedHandlers<State>, Q extends Queries<State> = Queries<State>>(
   definition: CommandsDefinition<State, H, Q> | MutationsDefinition<State, H, Q>,
-): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q & WithOptionalTime<Q>> {
+): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q> {
   const handlers = handlersOf<State>(definition);
   checkOptionNames('defineState', definition, optionNames);
   const handlerOf = (command: unknown): Handlers<State>[string] => {
@@ -103,7 +103,7 @@ export function defineState<State extends object, H extends VersionedHandlers<St
     commands: _commands,
     mutations,
     ...others
-  } = definition as CommandsDefinition<State, H, Q & WithOptionalTime<Q>> & { readonly mutations?: H };
+  } = definition as CommandsDefinition<State, H, Q> & { readonly mutations?: H };
   const kind = mutations === undefined ? {} : { runsOnLeader: true };
   const problem = queryProblems(definition.queries)[0] ?? unstatedVersions({ ...others, ...kind });
   if (problem !== undefined) throw argumentError(`defineState: ${problem}.`);

@@ -7,7 +7,7 @@ import { watchState } from '../changes/watch.ts';
 import { closable } from '../disposal.ts';
 import type { Closable } from '../disposal.ts';
 import { withExecute } from '../leader-task/while-leader.ts';
-import type { AnyLeadership, LeaderTask, TaskOf } from '../leader-task/while-leader.ts';
+import type { LeaderTask } from '../leader-task/while-leader.ts';
 import type { Member } from '../member.ts';
 import type { OperatorCalls } from '../operator-calls.ts';
 import { timedOf } from './deploys/plain-deploys.ts';
@@ -29,8 +29,8 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
    */
   execute: Execute<Command, Reply, ExecuteOptions>;
   /** Runs `task` once in each tenure of this member as the leader, as {@link Member.whileLeader} describes. */
-  whileLeader<Given extends AnyLeadership = LeaderTask<Execute<Command, Reply, ExecuteOptions>>>(
-    task: TaskOf<Given>,
+  whileLeader(
+    task: (leadership: LeaderTask<Execute<Command, Reply, ExecuteOptions>>) => unknown,
     options?: StopSignalOptions,
   ): Promise<void>;
   /**

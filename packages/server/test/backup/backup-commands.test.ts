@@ -7,7 +7,7 @@ import { raft } from '@quorate/raft';
 import { fileStorage, nodeDisk } from '@quorate/storage-file';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodeHost, openMember, runService } from '../../src/index.ts';
-import type { ServiceDefinition } from '../../src/index.ts';
+import type { ServiceDefinition } from '../../src/service/index.ts';
 import { freePorts } from '../fixtures/member.ts';
 import { register, registerService } from '../fixtures/register-service.ts';
 

@@ -10,7 +10,8 @@ import { zab } from '@quorate/zab';
 import { expect, onTestFinished, test } from 'vitest';
 import { durableNotes, keysIn } from '../../../../tests/support/durable-notes.ts';
 import { importState, inspectBackup, openMember, openNode, restoreBackup, runService, verifyBackup } from '../../src/index.ts';
-import type { Member, MemberOptions, ServiceDefinition } from '../../src/index.ts';
+import type { Member, MemberOptions } from '../../src/index.ts';
+import type { ServiceDefinition } from '../../src/service/index.ts';
 import { freePorts, until } from '../fixtures/member.ts';
 import { registerService } from '../fixtures/register-service.ts';
 

@@ -3,7 +3,7 @@ import { raft } from '@quorate/raft';
 import { memoryStorage } from '@quorate/storage-memory';
 import { expect, onTestFinished, test } from 'vitest';
 import { nodeHost, openMember, runService } from '../../src/index.ts';
-import type { ServiceDefinition } from '../../src/index.ts';
+import type { ServiceDefinition } from '../../src/service/index.ts';
 import { freePorts } from '../fixtures/member.ts';
 import { register, registerService } from '../fixtures/register-service.ts';
 

@@ -31,9 +31,6 @@ import { directoryMember } from './shared-state.ts';
  * const storage = fileSharedStorage({ directory: './n1.quorate' });
  * ```
  */
-export function fileSharedStorage(options: GivenOptions): SharedStorage;
-/** This signature comes last, so that `Parameters` gives {@link FileStorageOptions}. */
-export function fileSharedStorage(options: FileStorageOptions): SharedStorage;
 export function fileSharedStorage(options: GivenOptions): SharedStorage {
   return new FileSharedStorage(resolveFileStorageOptions(options, 'fileSharedStorage'));
 }

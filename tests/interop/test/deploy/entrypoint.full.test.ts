@@ -62,9 +62,9 @@ function answers({ url, output }: Container, path: string | undefined): Promise<
   return expect.poll(() => fetch(`${url}${path}`).then(({ status }) => status, output), waitOptions).toBe(200);
 }
 
-/** Released metric names that promtool warns about. Each has a replacement, which the alerts and the dashboard use. */
+/** etcd's metric names that promtool warns about. Each has a replacement, which the alerts and the dashboard use. */
 const misnamed =
-  /^(?:quorate_journal_(?:last|max)_sync_ms|etcd_debugging_mvcc_(?:keys|slow_watcher|watch_stream|watcher)_total|etcd_server_proposals_(?:applied|committed)_total)$/u;
+  /^(?:etcd_debugging_mvcc_(?:keys|slow_watcher|watch_stream|watcher)_total|etcd_server_proposals_(?:applied|committed)_total)$/u;
 
 /** The metrics of the alerts and the dashboard that each service must have. None of them runs with an engine here, and not all with TLS. */
 const ownMetrics = {

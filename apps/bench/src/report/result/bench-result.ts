@@ -108,8 +108,6 @@ export interface RunSettings {
   readonly heartbeatMs: number;
   /** The random seed for arrival times, keys and the order within rounds. */
   readonly seed: number;
-  /** Has no effect: intervals come from order statistics. */
-  readonly bootstrapResamples: number;
   readonly limits: RankingLimits;
 }
 

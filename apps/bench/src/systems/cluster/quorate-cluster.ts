@@ -83,7 +83,7 @@ export function countersOf({ name, pid, lines }: MemberPage): MemberCounters {
     cpuSeconds: sumOf(lines, 'process_cpu_seconds_total') ?? processCpuSeconds(pid) ?? Number.NaN,
     messagesByKind: byLabel(lines, 'quorate_messages_sent_total', 'kind'),
     bytes: sumOf(lines, 'quorate_member_bytes_out_total'),
-    syncs: sumOf(lines, 'quorate_journal_syncs'),
+    syncs: sumOf(lines, 'quorate_journal_syncs_total'),
   };
 }
 
