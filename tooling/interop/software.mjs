@@ -55,12 +55,7 @@ export const software = {
   dynalite: () => npmPackages('dynalite'),
   boto3: () => pythonPackages('boto3', interpreter({})),
   awsCli: () => pythonPackages('aws-cli', interpreter({})),
-  node20: () => own('QUORATE_TEST_NODE20') ?? node('20.20.2'),
-  node22: () => own('QUORATE_TEST_NODE22') ?? node('22.22.3'),
-  node24: () => own('QUORATE_TEST_NODE24') ?? node('24.16.0'),
   node26: () => process.execPath,
-  nodeForWindows: () => condaProgram('node-for-windows', 'QUORATE_TEST_NODE_EXE', '--platform=win-64 nodejs=22.22.2', 'node.exe'),
-  addonsForWindows,
   bun: () => own('QUORATE_TEST_BUN') ?? npmProgram('bun', '1.5.0'),
   deno: () => own('QUORATE_TEST_DENO') ?? npmProgram('deno', '2.9.6'),
 };
@@ -179,28 +174,11 @@ function systemProgram(name, variable, title) {
 }
 
 /** The program that `variable` names, and otherwise conda-forge's. `wanted` are the package and further arguments of micromamba. */
-async function condaProgram(name, variable, wanted, program = `bin/${name}`) {
+async function condaProgram(name, variable, wanted) {
   const flags = ['--override-channels', '--channel=conda-forge', ...wanted.split(' ')];
   const steps = (to) => [['micromamba', 'create', '--yes', '--prefix', join(to, 'env'), ...flags]];
   const advice = `install micromamba, or set ${variable} to a ${name} of your own.`;
-  return own(variable) ?? join(await install(name, { steps, advice }), 'env', program);
-}
-
-/** conda-forge's build of an older Node, on which released programs still run. */
-function node(version) {
-  const [major] = version.split('.');
-  return condaProgram(`node${major}`, `QUORATE_TEST_NODE${major}`, `nodejs=${version}`, 'bin/node');
-}
-
-/** A folder with the Windows builds of the addons that the packages and their quick tests load, at the versions of the lockfile. */
-function addonsForWindows() {
-  const addon = /@(?:harperfast|node-rs|oxc-parser|rolldown)\/[\w-]+-win32-x64[\w-]*@[\d.]+/gu;
-  const wanted = new Set(readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8').match(addon));
-  return install('addons-for-windows', {
-    // Without --force, npm refuses a package for another platform.
-    steps: (to) => [['npm', 'install', '--force', '--ignore-scripts', '--no-audit', '--no-fund', '--prefix', to, ...wanted]],
-    advice: 'check that npm reaches its registry.',
-  });
+  return own(variable) ?? join(await install(name, { steps, advice }), 'env', 'bin', name);
 }
 
 /** A program that its makers publish on npm, with one optional package for each platform. */

@@ -12,7 +12,6 @@ import { stageRelease } from './stage.mjs';
 import { packAll, packBundle, tarballOf } from './tarballs.mjs';
 import { tryTwoReleases } from './two-releases.mjs';
 import { tryWalkthroughs } from './walkthroughs.mjs';
-import { tryWindowsStory } from './windows-story.mjs';
 
 /**
  * Runs all checks before a release, for the public packages of a tree. `directory` is an empty folder outside the tree.
@@ -91,10 +90,6 @@ async function tryWithNpm(within) {
     ...(await trySmallMember(within('member'))),
     ...(await tryPackageManagers(within('member'))),
   ];
-  const others = async () => [
-    ...(await tryTwoReleases(within('registry'))),
-    ...(await tryBundles(within('consumers'))),
-    ...(await tryWindowsStory(within('on Windows'))),
-  ];
+  const others = async () => [...(await tryTwoReleases(within('registry'))), ...(await tryBundles(within('consumers')))];
   return (await Promise.all([installWithNpm(), others()])).flat();
 }

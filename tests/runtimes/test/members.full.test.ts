@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { expect, test, vi, type TestContext } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { commandOf, membersOf, outputOf, runtimes, scratchFolder, startMember } from './fixtures/runtimes.ts';
 import type { MemberProcess, Runtime } from './fixtures/runtimes.ts';
 
@@ -7,9 +7,9 @@ import type { MemberProcess, Runtime } from './fixtures/runtimes.ts';
  * Runs one member on each of these runtimes, with TCP and files. Kills the leader, writes enough for a snapshot and restarts it. Then
  * kills all, and starts each directory on the next runtime.
  */
-async function survivesKills(on: readonly Runtime[], context: TestContext): Promise<void> {
+async function survivesKills(on: readonly Runtime[]): Promise<void> {
   const commands: (readonly string[])[] = [];
-  for (const runtime of on) commands.push(await commandOf(runtime, context));
+  for (const runtime of on) commands.push(await commandOf(runtime));
   const folder = scratchFolder();
   const members = await membersOf(on.length);
   const start = (i: number, shift = 0): MemberProcess => {
@@ -47,24 +47,19 @@ async function survivesKills(on: readonly Runtime[], context: TestContext): Prom
 // The first run also downloads the runtimes.
 const timeout = 300_000;
 
-test.for(runtimes)('three processes on %s keep their commands when they are killed', { timeout }, (runtime, context) =>
-  survivesKills([runtime, runtime, runtime], context),
+test.for(runtimes)('three processes on %s keep their commands when they are killed', { timeout }, (runtime) =>
+  survivesKills([runtime, runtime, runtime]),
 );
 
-test('all runtimes form one cluster, and open each other’s directories', { timeout }, (context) =>
-  survivesKills(runtimes, context),
-);
+test('all runtimes form one cluster, and open each other’s directories', { timeout }, () => survivesKills(runtimes));
 
-test.for(['bun', 'deno'] as const)('the program for browsers also runs on %s, and ends', async (runtime, context) => {
-  expect(await outputOf(await commandOf(runtime, context), 'in-memory.mjs')).toBe('total 7\n');
+test.for(['bun', 'deno'] as const)('the program for browsers also runs on %s, and ends', async (runtime) => {
+  expect(await outputOf(await commandOf(runtime), 'in-memory.mjs')).toBe('total 7\n');
 });
 
-test.for(['bun', 'deno'] as const)(
-  'a test cluster runs on %s as it does on Node, and lets the process end',
-  async (runtime, context) => {
-    const commands = [[process.execPath], await commandOf(runtime, context)];
-    const [onNode, onOther] = await Promise.all(commands.map((command) => outputOf(command, 'test-cluster.mjs')));
-    expect(onNode).toMatch(/^total 2 at n\d after /u);
-    expect(onOther).toBe(onNode);
-  },
-);
+test.for(['bun', 'deno'] as const)('a test cluster runs on %s as it does on Node, and lets the process end', async (runtime) => {
+  const commands = [[process.execPath], await commandOf(runtime)];
+  const [onNode, onOther] = await Promise.all(commands.map((command) => outputOf(command, 'test-cluster.mjs')));
+  expect(onNode).toMatch(/^total 2 at n\d after /u);
+  expect(onOther).toBe(onNode);
+});

@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { commandOf, membersOf, scratchFolder, startMember } from './fixtures/runtimes.ts';
 
 describe.for(['bun', 'deno'] as const)('@quorate/server on %s', (runtime) => {
-  test('serves a client, writes a backup and locks its directory against Node', async (context) => {
-    const command = await commandOf(runtime, context);
+  test('serves a client, writes a backup and locks its directory against Node', async () => {
+    const command = await commandOf(runtime);
     const folder = scratchFolder();
     const [port] = await freePorts(1);
     const clientUrl = `tcp://127.0.0.1:${port}`;
@@ -23,8 +23,8 @@ describe.for(['bun', 'deno'] as const)('@quorate/server on %s', (runtime) => {
   });
 });
 
-test('members on Node, Bun and Deno authenticate each other with TLS', async (context) => {
-  const commands = { n1: [process.execPath], n2: await commandOf('bun', context), n3: await commandOf('deno', context) };
+test('members on Node, Bun and Deno authenticate each other with TLS', async () => {
+  const commands = { n1: [process.execPath], n2: await commandOf('bun'), n3: await commandOf('deno') };
   const folder = scratchFolder();
   const issue = createAuthority(folder, 'ca');
   const members = await membersOf(3);

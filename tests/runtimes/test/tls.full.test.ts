@@ -43,9 +43,9 @@ function attempts(folder: string): Record<'linked' | 'refused', Record<string, {
 }
 
 // tests/integration has the tests of TLS on the Node that runs the tests.
-test.for(['bun', 'deno'] as const)('TLS on %s accepts and refuses what it does on Node', async (runtime, context) => {
+test.for(['bun', 'deno'] as const)('TLS on %s accepts and refuses what it does on Node', async (runtime) => {
   const { linked, refused } = attempts(scratchFolder());
-  const output = await outputOf(await commandOf(runtime, context), 'tls-links.mjs', { ...linked, ...refused });
+  const output = await outputOf(await commandOf(runtime), 'tls-links.mjs', { ...linked, ...refused });
   expect(JSON.parse(output)).toEqual({
     ...Object.fromEntries(Object.keys(linked).map((name) => [name, 'linked'])),
     ...Object.fromEntries(Object.keys(refused).map((name) => [name, expect.stringMatching(/^E_TLS_HANDSHAKE/u)])),

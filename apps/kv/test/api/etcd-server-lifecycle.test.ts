@@ -130,9 +130,6 @@ describe('the services other than KV', () => {
   });
 });
 
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-const isFixed = major < 22 || (major === 22 && minor < 11);
-
 describe.each(http2Servers)('the %s server', (http2Server) => {
   beforeEach(() => open(http2Server));
 
@@ -158,23 +155,19 @@ describe.each(http2Servers)('the %s server', (http2Server) => {
     expect((await client.put('here')).code).toBe(0);
   });
 
-  test.skipIf(http2Server === 'node' && isFixed /* Node's limit on stream resets is configurable since 22.11 */)(
-    'a client may cancel thousands of calls, and the others on its connection continue',
-    { tags: 'large' },
-    async () => {
-      server.replica.leading = false;
-      const other = new GrpcClient(server.endpoint);
-      const request = PutRequest.encode(PutRequest.create({ key: bytes('gone') }));
-      for (let round = 0; round < 15; round++) {
-        const calls = Array.from({ length: 200 }, () => other.open('/etcdserverpb.KV/Put', [frame(request)]));
-        for (const call of calls) call.cancel();
-        await Promise.all(calls.map(({ answer }) => answer));
-      }
-      server.replica.leading = true;
-      expect((await other.call('/etcdserverpb.KV/Put', request)).code).toBe(0);
-      other.close();
-    },
-  );
+  test('a client may cancel thousands of calls, and the others on its connection continue', { tags: 'large' }, async () => {
+    server.replica.leading = false;
+    const other = new GrpcClient(server.endpoint);
+    const request = PutRequest.encode(PutRequest.create({ key: bytes('gone') }));
+    for (let round = 0; round < 15; round++) {
+      const calls = Array.from({ length: 200 }, () => other.open('/etcdserverpb.KV/Put', [frame(request)]));
+      for (const call of calls) call.cancel();
+      await Promise.all(calls.map(({ answer }) => answer));
+    }
+    server.replica.leading = true;
+    expect((await other.call('/etcdserverpb.KV/Put', request)).code).toBe(0);
+    other.close();
+  });
 
   test('closing finishes the calls in flight, and accepts no more', async () => {
     server.replica.leading = false;

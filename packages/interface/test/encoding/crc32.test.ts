@@ -3,7 +3,6 @@ import * as zlib from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { crc32, encodeText, joinCrc32 } from '../../src/index.ts';
 
-// `zlib.crc32` exists since Node 20.15.
 const native = (bytes: Uint8Array, seed: number) => zlib.crc32(bytes, seed);
 
 describe('CRC-32', () => {

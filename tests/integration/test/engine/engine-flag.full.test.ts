@@ -1,16 +1,7 @@
-import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { software } from '../../../../tooling/interop/software.mjs';
 import { text } from '../contract/calls.ts';
-import { planned, small, started } from '../contract/cells.ts';
+import { small, started } from '../contract/cells.ts';
 import { table } from '../contract/subjects/table.ts';
-
-test('on Node 20, --engine rocksdb says what it needs, and creates nothing', async () => {
-  const { first } = await planned({ subject: table, protocol: 'raft' }, { node: await software.node20() });
-  expect(await first.start({ flags: ['--engine=rocksdb'] }).ended).toBe('exit code 78');
-  expect(first.process.lastWords()).toMatch(/^E_ENGINE: RocksDB needs Node 22\.18 .* this is 20\./u);
-  expect(existsSync(first.plan.directory)).toBe(false);
-});
 
 test('the quota follows the engine unless it is given, and a node cannot return to memory', async () => {
   const { first } = await started({ subject: table, protocol: 'zab' });
