@@ -45,23 +45,19 @@ export interface Binding {
   readonly Transaction: new (store: object, options?: { readonly disableSnapshot: boolean }) => NativeTransaction;
 }
 
-/** Loads the binding. Throws `E_ENGINE` if Node is too old for it, or if it is not installed. */
+/** Loads the binding. Throws `E_ENGINE` if it is not installed. */
 export function loadBinding(
-  node: string = process.versions.node,
   // A CommonJS bundle has an empty `import.meta`.
   load: () => unknown = () => createRequire(import.meta.url ?? __filename)('@harperfast/rocksdb-js'),
 ): Binding {
-  const [major = 0, minor = 0] = node.split('.').map(Number);
-  // A package manager leaves the binding out under an older Node, and does not always add it to an existing installation.
+  // A package manager does not always add an optional dependency to an existing installation.
   const reinstall = 'delete node_modules, and install again with optional dependencies (in a checkout: npm run build)';
-  if (major < 24 && (major !== 22 || minor < 18))
-    throw unusable(`RocksDB needs Node 22.18 or 24 and later, and this is ${node}. Upgrade Node, ${reinstall}.`);
   try {
     return load() as Binding;
   } catch (error) {
     const [cause = ''] = (error as Error).message.split('\n');
     if (cause.startsWith('Cannot find'))
-      throw unusable(`the package @harperfast/rocksdb-js is not installed (${cause}). With this Node, ${reinstall}.`);
+      throw unusable(`the package @harperfast/rocksdb-js is not installed (${cause}). To get it, ${reinstall}.`);
     const platforms = 'There are binaries for Linux, macOS and Windows on x64 and arm64';
     throw unusable(
       `RocksDB's binary for ${process.platform} on ${process.arch} cannot be loaded (${cause}). ${platforms}: on such a machine, ${reinstall}.`,

@@ -8,17 +8,11 @@ const failing = (message: string) => (): never => {
   throw new Error(message);
 };
 
-test.each(['20.19.0', '22.17.1', '23.11.0'])('refuses Node %s before it loads the binding', (node) => {
-  expect(() => loadBinding(node, failing('loaded'))).toThrow(/^E_ENGINE: RocksDB needs Node 22\.18 .* Upgrade Node/u);
-});
-
-test.each(['22.18.0', '24.0.0'])('tells a missing package from a missing binary on Node %s', (node) => {
-  expect(() => loadBinding(node, failing("Cannot find module '@harperfast/rocksdb-js'\nRequire stack:"))).toThrow(
+test('tells a missing package from a missing binary', () => {
+  expect(() => loadBinding(failing("Cannot find module '@harperfast/rocksdb-js'\nRequire stack:"))).toThrow(
     /^E_ENGINE: the package @harperfast\/rocksdb-js is not installed/u,
   );
-  expect(() => loadBinding(node, failing('Unable to locate rocksdb-js native binding'))).toThrow(
-    /^E_ENGINE: RocksDB's binary for/u,
-  );
+  expect(() => loadBinding(failing('Unable to locate rocksdb-js native binding'))).toThrow(/^E_ENGINE: RocksDB's binary for/u);
 });
 
 test('lists all invalid options', () => {

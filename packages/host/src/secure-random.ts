@@ -7,7 +7,7 @@ let used = pool.length;
  */
 export function secureRandom(): number {
   if (used === pool.length) {
-    // A flag of Node 20 removes the global, and a `node:vm` context does not have it.
+    // A `node:vm` context does not have the global.
     (globalThis.crypto ?? process.getBuiltinModule('node:crypto').webcrypto).getRandomValues(pool);
     used = 0;
   }

@@ -6,11 +6,7 @@ export interface Closable {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-// A runtime without the symbol gets `await using` from a compiler, whose output looks for this registered symbol.
-const asyncDispose = (Symbol.asyncDispose as symbol | undefined) ?? Symbol.for('Symbol.asyncDispose');
-
 /** Adds the method that `await using` calls. */
 export function closable<T extends { close(): Promise<void> }>(target: T): T & Closable {
-  const disposal = { [asyncDispose]: () => target.close() } as unknown as Closable;
-  return Object.assign(target, disposal);
+  return Object.assign(target, { [Symbol.asyncDispose]: () => target.close() });
 }

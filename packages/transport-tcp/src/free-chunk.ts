@@ -1,12 +1,9 @@
-import { MessageChannel } from 'node:worker_threads';
-import type { MessagePort } from 'node:worker_threads';
-
 /** Freeing a smaller chunk costs more than it saves. This is the size of a full TLS record. */
 const minBytes = 16_384;
 /** Only Node is known to allocate a buffer for each read, and never to touch it again. */
 const isNode = process.versions['bun'] === undefined && process.versions['deno'] === undefined;
 
-let closedPort: MessagePort | undefined;
+let hasFreed = false;
 
 /**
  * Frees the memory of a socket's chunk at once, and leaves the chunk empty. V8 counts unreachable buffers towards the next full garbage
@@ -14,15 +11,11 @@ let closedPort: MessagePort | undefined;
  */
 export function freeChunk({ buffer, length }: Uint8Array): void {
   if (length < minBytes || !isNode || length !== buffer.byteLength) return;
-  if (closedPort === undefined) {
-    closedPort = new MessageChannel().port1;
-    closedPort.close();
-  }
-  // A closed port detaches what it is given and drops it. Node 20 has no `ArrayBuffer.prototype.transfer`.
-  closedPort.postMessage(undefined, [buffer as ArrayBuffer]);
+  hasFreed = true;
+  (buffer as ArrayBuffer).transfer(0);
 }
 
 /** The first detached buffer makes V8 discard all optimised code that uses typed arrays, which costs least before there is any. */
 export function prepareFreeing(): void {
-  if (closedPort === undefined) freeChunk(new Uint8Array(minBytes));
+  if (!hasFreed) freeChunk(new Uint8Array(minBytes));
 }

@@ -34,6 +34,7 @@ const roundedFunctions = ['log', 'log2', 'log10', 'log1p', 'exp', 'expm1', 'pow'
 const impureNames: Readonly<Record<string, string>> = {
   Date: time,
   performance: time,
+  'Math.sumPrecise': 'the library of TypeScript declares it, but Node 26 lacks it',
   'Math.random': 'randomness is an input: take a Host and use its random source',
   crypto: 'random values and identifiers are inputs: take a Host',
   setTimeout: turn,

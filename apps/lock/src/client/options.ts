@@ -120,9 +120,7 @@ export function resolveOptions(options: LockClientOptions): ResolvedOptions {
 
 function withLogin(send: typeof fetch, { user, password }: LockClientOptions): typeof fetch {
   if (user === undefined || user === null) return send;
-  // `btoa` expects one character per byte, so encode the login as UTF-8 first.
-  const bytes = new TextEncoder().encode(`${user}:${password ?? ''}`);
-  const authorization = `Basic ${btoa(Array.from(bytes, (byte) => String.fromCodePoint(byte)).join(''))}`;
+  const authorization = `Basic ${new TextEncoder().encode(`${user}:${password ?? ''}`).toBase64()}`;
   return (input, init) => send(input, { ...init, headers: { ...Object.fromEntries(new Headers(init?.headers)), authorization } });
 }
 

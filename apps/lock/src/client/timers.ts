@@ -33,9 +33,8 @@ export function onAbort(signal: AbortSignal, run: () => void): () => void {
 /** Like `setTimeout`, but the timer does not keep the process alive. */
 export function setBackgroundTimeout(run: () => void, ms: number): ReturnType<typeof setTimeout> {
   const timer = setTimeout(run, ms);
-  // Timers are objects in Node and Bun, and numbers in browsers and Deno.
+  // In browsers, a timer is a number.
   if (typeof timer === 'object') timer.unref();
-  else (globalThis as { readonly Deno?: { unrefTimer(id: number): void } }).Deno?.unrefTimer(timer);
   return timer;
 }
 

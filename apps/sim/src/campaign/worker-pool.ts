@@ -80,7 +80,7 @@ export class WorkerPool implements Executor {
 
   /**
    * Tells `charge` regularly for how long a thread has worked or idled. Its waits for a core do not count, so that a busy machine fails no seed.
-   * Node 20 reports the CPU time only of the whole process, which the busy threads share equally.
+   * The busy threads share the CPU time of the process equally. Asking a thread for its own would wait for one that hangs.
    */
   private watch(worker: Worker, charge: (usedMs: number) => void): NodeJS.Timeout {
     let before = timesOf(worker);

@@ -2,7 +2,7 @@
  * Comparisons of values for expressions. One expression can compare values of 400 KiB two thousand times, and a replica does nothing
  * else meanwhile. So whatever walks through a value is done once for it, and only native string operations are repeated.
  */
-import { base64Length, bytesOfBase64 } from '../values/base64.ts';
+import { base64Length } from '../values/base64.ts';
 import { compareValues, valuesEqual } from '../values/compare.ts';
 import { typeOf, type Value } from '../values/value.ts';
 import type { Search } from './substrings.ts';
@@ -61,7 +61,7 @@ const attributeCount = memoized((value) => ('M' in value ? Object.keys(value.M).
 
 /** Returns the bytes of a binary value as one character each. */
 const charactersOf = memoized((value) => {
-  const bytes = bytesOfBase64('B' in value ? value.B : '');
+  const bytes = Uint8Array.fromBase64('B' in value ? value.B : '');
   const pieces: string[] = [];
   for (let at = 0; at < bytes.length; at += pieceLength)
     pieces.push(String.fromCharCode(...bytes.subarray(at, at + pieceLength)));

@@ -1,6 +1,5 @@
 import { decodeText } from '@quorate/interface';
 import type { KeySchema } from '../tables/definition.ts';
-import { base64OfBytes } from '../values/base64.ts';
 import { minExponent, textOfDecimal } from '../values/numbers.ts';
 import { newItem } from '../values/value.ts';
 import type { Item } from '../values/value.ts';
@@ -27,6 +26,6 @@ export function decodeItemKey(schema: KeySchema, key: Uint8Array): Item {
   const item = newItem();
   for (const { name, type } of schema)
     if (type === 'N') item[name] = { N: readNumber() };
-    else item[name] = type === 'S' ? { S: decodeText(readBytes()) ?? '' } : { B: base64OfBytes(readBytes()) };
+    else item[name] = type === 'S' ? { S: decodeText(readBytes()) ?? '' } : { B: readBytes().toBase64() };
   return item;
 }

@@ -1,4 +1,3 @@
-import { bytesOfBase64 } from './base64.ts';
 import { compareNumbers } from './numbers.ts';
 import { compareTexts } from './text.ts';
 import type { Item, Value } from './value.ts';
@@ -21,7 +20,7 @@ export function valuesEqual(a: Value, b: Value): boolean {
 export function compareValues(a: Value, b: Value): number | undefined {
   if ('S' in a && 'S' in b) return compareTexts(a.S, b.S);
   if ('N' in a && 'N' in b) return compareNumbers(a.N, b.N);
-  if ('B' in a && 'B' in b) return compareBytes(bytesOfBase64(a.B), bytesOfBase64(b.B));
+  if ('B' in a && 'B' in b) return compareBytes(Uint8Array.fromBase64(a.B), Uint8Array.fromBase64(b.B));
   return undefined;
 }
 

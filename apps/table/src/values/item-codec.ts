@@ -8,7 +8,7 @@
  *
  * A number's bytes are its exponent plus 130 and its digits in pairs, with 128 added to the first pair if it is negative. Zero has no bytes.
  */
-import { base64Length, base64OfBytes, bytesOfBase64 } from './base64.ts';
+import { base64Length } from './base64.ts';
 import { decimalOf, digitPair, minExponent, textOfDecimal } from './numbers.ts';
 import { itemSize } from './size.ts';
 import { utf8Length } from './text.ts';
@@ -139,7 +139,7 @@ class Writer {
   #binary(text: string, more: number): void {
     const length = base64Length(text);
     this.count(2 * length + more);
-    this.#bytes.set(bytesOfBase64(text), this.#at);
+    this.#bytes.set(Uint8Array.fromBase64(text), this.#at);
     this.#at += length;
   }
 }
@@ -227,7 +227,7 @@ class Reader {
 
   #binary(): string {
     const start = this.#skipScalar();
-    return base64OfBytes(this.#bytes.subarray(start, this.#at));
+    return this.#bytes.subarray(start, this.#at).toBase64();
   }
 
   /** Moves past a scalar, and returns where its bytes begin. */

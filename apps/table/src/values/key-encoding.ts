@@ -5,7 +5,6 @@
  * `03`, its exponent plus 130, each pair of digits plus 1, and `00`. A negative one is `01`, and the rest of its magnitude inverted.
  */
 import { encodeText } from '@quorate/interface';
-import { bytesOfBase64 } from './base64.ts';
 import { decimalOf, digitPair, minExponent } from './numbers.ts';
 import { typeOf } from './value.ts';
 import type { Value } from './value.ts';
@@ -25,7 +24,7 @@ export function encodeKeyPrefix(value: Value): Uint8Array {
 
 function contentOf(value: Value): Uint8Array {
   if ('S' in value) return encodeText(value.S);
-  if ('B' in value) return bytesOfBase64(value.B);
+  if ('B' in value) return Uint8Array.fromBase64(value.B);
   throw new TypeError(`a value of type ${typeOf(value)} has no such key encoding`);
 }
 

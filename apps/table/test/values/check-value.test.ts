@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ApiError } from '../../src/errors.ts';
-import { base64OfBytes, bytesOfBase64, isCanonicalBase64 } from '../../src/values/base64.ts';
+import { isCanonicalBase64 } from '../../src/values/base64.ts';
 import { checkItem, checkValue } from '../../src/values/check-value.ts';
 import { valueDepth } from '../../src/values/size.ts';
 import { items } from '../support/arbitraries.ts';
@@ -82,11 +82,11 @@ test('no JSON causes any error but an ApiError', async () => {
   await fc.assert(fc.property(fc.dictionary(type, fc.jsonValue({ maxDepth: 2 }), { maxKeys: 2 }), isHandled));
 });
 
-test("base64 agrees with Node's, and only Node's own spelling is canonical", async () => {
+test("only Node's own spelling of base64 is canonical", async () => {
   await fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       const text = Buffer.from(bytes).toString('base64');
-      expect([base64OfBytes(bytes), bytesOfBase64(text), isCanonicalBase64(text)]).toEqual([text, bytes, true]);
+      expect(isCanonicalBase64(text)).toBe(true);
     }),
   );
   const quads = fc.string({ unit: fc.constantFrom('A', 'B', 'E', 'Q', '=', '-', '\n'), minLength: 4, maxLength: 4 });

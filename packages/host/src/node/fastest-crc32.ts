@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import * as zlib from 'node:zlib';
+import { crc32 as zlibCrc32 } from 'node:zlib';
 import { crc32 as portableCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
 
@@ -15,8 +15,7 @@ export function fastestCrc32(load: (name: string) => unknown = loadAddon): Crc32
   try {
     native = (load('@node-rs/crc32') as { crc32: Crc32 }).crc32;
   } catch {
-    // `zlib.crc32` was added in Node 20.15.
-    native = (zlib as { crc32?: Crc32 }).crc32 ?? portableCrc32;
+    native = zlibCrc32;
   }
   return (bytes, seed) => (bytes.length < nativeFromBytes ? portableCrc32(bytes, seed) : native(bytes, seed));
 }

@@ -30,6 +30,6 @@ export function translator(entries: readonly Advice[], from: readonly Audience[]
 
 /** The pattern has exactly one group, which tells that this wording has matched. It holds the word, or is empty. */
 function patternOf(wording: string): string {
-  const [before, after] = wording.split('{}').map((part) => part.replaceAll(/[$()*+.?[\\\]^{|}]/gu, String.raw`\$&`));
+  const [before, after] = wording.split('{}').map((part) => RegExp.escape(part));
   return after === undefined ? `${before}()` : String.raw`${before}(\w+)${after}`;
 }

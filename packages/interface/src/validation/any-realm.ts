@@ -2,7 +2,7 @@
 
 /** Whether a value is an error of any realm. */
 export function isError(value: unknown): value is Error {
-  return value instanceof Error || /^\[object (?:Error|DOMException)\]$/u.test(Object.prototype.toString.call(value));
+  return value instanceof Error || Error.isError(value);
 }
 
 /** Whether a value is a promise of any realm, or another object that `await` would wait for. */

@@ -15,8 +15,6 @@ export interface HeapSizes {
 /** What the running V8 tells about its heap, and the settings from which it has sized that heap. */
 export interface HeapSources {
   readonly heapSizeLimit: number;
-  /** `process.versions.v8`. */
-  readonly v8Version: string;
   /** `NODE_OPTIONS` and Node's arguments, in that order. */
   readonly nodeOptions: string;
   /** The limits of a worker thread, which Node's options override. */
@@ -25,7 +23,7 @@ export interface HeapSources {
 
 /**
  * Splits V8's heap limit into its generations. V8 reports only their sum, of which the young generation can be the larger part: with
- * `--max-old-space-size=64`, Node 24 reports 256 MiB. So one of the two is taken from the settings, and the other is the remainder.
+ * `--max-old-space-size=64`, Node reports 160 MiB. So one of the two is taken from the settings, and the other is the remainder.
  * `memoryBytes` is the memory that Node has found for the process.
  */
 export function heapSizes(sources: HeapSources, memoryBytes: number): HeapSizes {
@@ -38,13 +36,12 @@ export function heapSizes(sources: HeapSources, memoryBytes: number): HeapSizes 
   const oldMib = Math.floor((flag('max-old-space-size-percentage') * memoryBytes) / 100 / mib) || flag('max-old-space-size');
   if (fits(oldMib * mib)) return withOld(oldMib * mib);
 
-  // V8 splits `--max-heap-size` as it would split the default heap, which is half of the memory. Node 26 doubles that semi-space.
-  const memoryPerHeap = Number.parseInt(sources.v8Version, 10) >= 14 ? 4 : 2;
+  // V8 splits `--max-heap-size` as it would split the default heap of four times that memory.
   const semiSpaceMib =
     flag('max-semi-space-size') ||
     (flag('max-heap-size') > 0
-      ? defaultSemiSpaceMib(sources.v8Version, (memoryPerHeap * heapSizeLimit) / mib)
-      : (worker?.maxYoungGenerationSizeMb ?? 0) / semiSpaces || defaultSemiSpaceMib(sources.v8Version, memoryBytes / mib));
+      ? defaultSemiSpaceMib((4 * heapSizeLimit) / mib)
+      : (worker?.maxYoungGenerationSizeMb ?? 0) / semiSpaces || defaultSemiSpaceMib(memoryBytes / mib));
   // V8 rounds a semi-space up to a power of two.
   const youngBytes = semiSpaces * mib * 2 ** Math.max(Math.ceil(Math.log2(semiSpaceMib)), 0);
   const remainder = fits(youngBytes) ? heapSizeLimit - youngBytes : heapSizeLimit;
@@ -57,10 +54,7 @@ function flagValue(nodeOptions: string, name: string): number {
   return Number([...nodeOptions.replaceAll('_', '-').matchAll(pattern)].at(-1)?.[1] ?? 0);
 }
 
-/** A semi-space grows with the memory up to 4 GiB. Its largest size is 16 MiB in Node 20 and 22, 64 MiB in Node 24, and 32 MiB in Node 26. */
-function defaultSemiSpaceMib(v8Version: string, memoryMib: number): number {
-  const major = Number.parseInt(v8Version, 10);
-  const share = Math.min(memoryMib / 4096, 1);
-  if (major >= 14) return Math.max(32 * share, 2);
-  return memoryMib <= 512 ? 1 : (major === 13 ? 64 : 16) * share;
+/** A semi-space grows with the memory up to 4 GiB. */
+function defaultSemiSpaceMib(memoryMib: number): number {
+  return Math.max(32 * Math.min(memoryMib / 4096, 1), 2);
 }

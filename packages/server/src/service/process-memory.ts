@@ -39,7 +39,6 @@ export function processMemory(): ProcessMemory {
 export function memorySizes(): MemorySizes {
   return memoryFrom({
     heapSizeLimit: v8.getHeapStatistics().heap_size_limit,
-    v8Version: process.versions.v8,
     nodeOptions: nodeOptions(),
     resourceLimits,
     constrainedBytes: process.constrainedMemory(),

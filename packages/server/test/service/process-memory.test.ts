@@ -6,8 +6,7 @@ const mib = 2 ** 20;
 
 function mibOf(sources: Partial<MemorySources>, files: Record<string, string> = {}): [heap: number, total: number] {
   const { heapBytes, totalBytes } = memoryFrom({
-    heapSizeLimit: 4144 * mib,
-    v8Version: '11.3.244.8-node.38',
+    heapSizeLimit: 4192 * mib,
     nodeOptions: '',
     constrainedBytes: undefined,
     machineBytes: 16_384 * mib,
@@ -27,7 +26,7 @@ it("takes the container's limit, which also bounds the heap", () => {
 
 it('leaves out the young generation, and lets the last option win', () => {
   const nodeOptions = '--max-old-space-size=900 --max_old_space_size=64';
-  expect(mibOf({ heapSizeLimit: 112 * mib, nodeOptions })).toEqual([64, 16_384]);
+  expect(mibOf({ heapSizeLimit: 160 * mib, nodeOptions })).toEqual([64, 16_384]);
 });
 
 it('finds the limit of a cgroup further up, in both versions', () => {

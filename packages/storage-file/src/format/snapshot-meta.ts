@@ -8,7 +8,7 @@ import type { Config, SnapshotMeta } from '@quorate/interface';
 export function encodeMeta(meta: SnapshotMeta): Uint8Array {
   const { id, index, epoch, ordinal, stateMachine, version, bytes } = meta;
   const configs = meta.configs.map((config) => decodeText(encodeConfig(config)));
-  const core = Array.from(meta.core, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const core = meta.core.toHex();
   const { round, owner } = epoch;
   return encodeText(JSON.stringify({ id, index, round, owner, ordinal, configs, core, stateMachine, version, bytes }));
 }
@@ -47,8 +47,5 @@ function isCount(value: unknown): value is number {
 }
 
 function fromHex(text: string): Uint8Array | undefined {
-  if (text.length % 2 !== 0 || !/^[0-9a-f]*$/u.test(text)) return undefined;
-  const bytes = new Uint8Array(text.length / 2);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = Number.parseInt(text.slice(2 * i, 2 * i + 2), 16);
-  return bytes;
+  return text.length % 2 !== 0 || !/^[0-9a-f]*$/u.test(text) ? undefined : Uint8Array.fromHex(text);
 }
