@@ -2,6 +2,7 @@
 export { probeRoutes } from './api/built-in-routes.ts';
 export { routeTable, type FoundPath } from './api/route-table.ts';
 export { answeringFirst } from './cli/answering-first.ts';
+export { decodeFile, notUtf8 } from './cli/decode-file.ts';
 export { hedged, isFinalResponse, readyAgent } from './cli/lone-address.ts';
 export { connectionFlags, fileFlag, readEndpoint } from './cli/connection-flags.ts';
 export { asksForProtection, isServiceLink, refuseProtection } from './cli/protection-settings.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { decodeFile, notUtf8 } from '@quorate/server/internal';
 import { dataExit, filesExit, usageExit } from '../cli/exit-codes.ts';
-import { decode } from '../sites/read-sites.ts';
 import { Refusal } from '../studies/virtual/study.ts';
 
 const textFields = ['name', 'address', 'node', 'bench', 'directory', 'config'] as const;
@@ -27,7 +27,8 @@ export function chooseHosts(path: string, members: number, given: ReadonlySet<st
 /** Reads one destination of `ssh` per line, or a JSON array of destinations and entries. */
 function readHosts(path: string): readonly HostEntry[] {
   try {
-    const text = decode(readFileSync(path));
+    const text = decodeFile(readFileSync(path));
+    if (text === undefined) throw new Error(`it ${notUtf8}.`);
     const lines = text.split(/[\r\n]/u).map((line) => line.replace(/#.*/u, '').trim());
     const list: unknown = /^\s*[[{]/u.test(text) ? JSON.parse(text) : lines.filter(Boolean);
     if (!Array.isArray(list) || list.length === 0) throw new Error('it must list hosts, one per line or as a JSON array.');

@@ -1,6 +1,6 @@
-import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { at } from '@quorate/interface';
+import { decodeFile, notUtf8 } from '@quorate/server/internal';
 import { dataExit, filesExit } from '../cli/exit-codes.ts';
 import { Refusal } from '../studies/virtual/study.ts';
 import { MatrixError, refuseOversized, tablesIn } from './site-table.ts';
@@ -27,7 +27,8 @@ type Choose = (names: readonly string[], usual: readonly string[]) => readonly s
  */
 export function readSites(path: string, choose: Choose = (_, usual) => usual): Sites {
   try {
-    const text = decode(bytesOf(path));
+    const text = decodeFile(bytesOf(path));
+    if (text === undefined) throw new MatrixError(`it ${notUtf8}.`);
     if (text.trim() === '') throw new MatrixError('it is empty. Give a matrix of round trips between sites.');
     return sitesOf(tablesIn(text), choose);
   } catch (error) {
@@ -46,15 +47,6 @@ function bytesOf(path: string): Buffer {
   if (bytes === undefined)
     throw new MatrixError('it is larger than 16 MB. Keep only the matrix, with one figure for each pair of sites.');
   return bytes;
-}
-
-/** Decodes a text file in any encoding that editors and spreadsheets write. */
-export function decode(bytes: Buffer): string {
-  const start = bytes.toString('hex', 0, 4);
-  if (start === '504b0304' || start === 'd0cf11e0') throw new MatrixError('it is a workbook. Save the sheet as CSV.');
-  if (/^(?:fffe|..00)/u.test(start)) return new TextDecoder('utf-16le').decode(bytes);
-  if (/^(?:feff|00)/u.test(start)) return new TextDecoder('utf-16be').decode(bytes);
-  return new TextDecoder(isUtf8(bytes) ? 'utf-8' : 'windows-1252').decode(bytes);
 }
 
 function sitesOf(tables: readonly SiteTable[], choose: Choose): Sites {

@@ -19,13 +19,14 @@ const reading = (allSeconds: number, busySeconds: number) => ({
 });
 
 describe('--hosts', () => {
-  it.each(['utf8', 'utf16le'] as const)('takes the first hosts of a list from Windows, in %s', (encoding) => {
-    const list = Buffer.from('\uFEFF# rack 1\r\na \r\n\r\nme@b # slow\r\n::1\r\nd', encoding);
+  it('takes the first hosts of a list from Windows', () => {
+    const list = Buffer.from('\uFEFF# rack 1\r\na \r\n\r\nme@b # slow\r\n::1\r\nd');
     expect(choose(list, 'members').map(({ address }) => address)).toEqual(['a', 'b', '::1']);
   });
 
   it.each([
     ['', /must list hosts/u],
+    ['a\0\n\0b\0', /is not UTF-8 text/u],
     ['a, b, c', /host 1 has "a, b, c" as its address/u],
     ['a\nb', /--members is 3, but .* lists 2/u],
     ['a\nb\nc\nd\ne', /Give --members 5/u],

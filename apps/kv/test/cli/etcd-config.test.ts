@@ -250,8 +250,8 @@ describe('the file', () => {
   });
 
   test.each([
-    [Buffer.from('\uFEFFname: n1', 'utf16le'), 'is UTF-16'],
-    [Buffer.from('name: né', 'latin1'), 'not valid UTF-8'],
+    [Buffer.from('\uFEFFname: n1', 'utf16le'), 'is not UTF-8 text'],
+    [Buffer.from('name: né', 'latin1'), 'is not UTF-8 text'],
     ['# nothing\n', 'has no settings'],
     ['ETCD_NAME=n1\n', 'not a YAML mapping'],
     ['client-transport-security:\n\tcert-file: a', 'line 2 is not valid YAML (Tabs'],

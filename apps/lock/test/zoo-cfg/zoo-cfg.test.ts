@@ -163,7 +163,9 @@ describe('zoo.cfg', () => {
       /^this member is n4, but the listed servers are server\.1/u,
     );
     expect(resolve(three, { files: { 'data/myid': '"2"' } }).refusal).toMatch(/^DATA\/myid holds "\\"2\\""/u);
-    expect(resolve(three, { files: { 'data/myid': Buffer.from('\uFEFF2', 'utf16le') } }).refusal).toMatch(/myid is UTF-16/u);
+    expect(resolve(three, { files: { 'data/myid': Buffer.from('\uFEFF2', 'utf16le') } }).refusal).toMatch(
+      /myid is not UTF-8 text/u,
+    );
     const files = { 'data/log/version-2/log.1': 'ZKLG' };
     expect(resolve(`${three}dataLogDir=DATA/log`, { files }).refusal).toMatch(/^dataLogDir .* quorate-lock migrate/u);
     expect(resolve(`${three}dataLogDir=DATA/log`, { files, argv: ['--data-dir=/new'] }).refusal).toBe('');

@@ -121,7 +121,7 @@ describe('a plan file', () => {
   test('is read as it was written', () => {
     writePlanFile(path(), good);
     expect(readPlanFile(path())).toEqual({ ...good, unknown: [] });
-    writeFileSync(path(), `\uFEFF${JSON.stringify(good)}`, 'utf16le'); // Shells of Windows redirect output in this encoding.
+    writeFileSync(path(), `\uFEFF${JSON.stringify(good)}`);
     expect(readPlanFile(path())).toEqual({ ...good, unknown: [] });
   });
 

@@ -1,6 +1,6 @@
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { decodeText } from '@quorate/interface';
+import { decodeFile, notUtf8 } from '@quorate/server/internal';
 import { CommandError } from '@quorate/server/service';
 
 type Chunks = AsyncIterable<Buffer>;
@@ -13,26 +13,26 @@ export function badLine(name: string, line: number, problem: string): CommandErr
   return new CommandError('E_FORMAT', `${name}, line ${line}: ${problem.replace(/\.?$/u, '.')}`, 65);
 }
 
-/** Yields the parsed lines that are not blank, with their numbers. The input may be gzipped, and in UTF-16, which PowerShell's `>` writes. */
+/** Yields the parsed lines that are not blank, with their numbers. The input may be gzipped. */
 export async function* readJsonLines(
   name: string,
   input: Chunks,
 ): AsyncIterable<{ readonly json: unknown; readonly line: number; readonly bytes: number }> {
   let line = 0;
   try {
-    for await (const bytes of splitLines(await inUtf8(await decompressed(input)))) {
+    for await (const bytes of splitLines(await decompressed(input))) {
       line++;
       if (bytes.length > maxLineBytes) throw badLine(name, line, 'it is longer than 16 MiB. Give each item a line of its own');
-      // Trimming also removes a carriage return and a byte-order mark.
-      const text = decodeText(bytes)?.trim();
-      if (text === undefined) throw badLine(name, line, 'it is not UTF-8 text. Save the file as UTF-8, plain or gzipped');
+      // Trimming also removes a carriage return.
+      const text = decodeFile(bytes)?.trim();
+      if (text === undefined) throw badLine(name, line, `the file ${notUtf8}`);
       if (text.startsWith('$ion_')) throw badLine(name, line, 'Amazon Ion is not supported. Export the table as DYNAMODB_JSON');
       if (text !== '') yield { json: JSON.parse(text), line, bytes: bytes.length };
     }
   } catch (error) {
     if (error instanceof SyntaxError)
       throw badLine(name, line, `it is not JSON (${error.message}). Each line must be one whole object`);
-    if (!/^(?:Z_|ERR_ENCODING)/u.test(String((error as NodeJS.ErrnoException).code))) throw error;
+    if (!String((error as NodeJS.ErrnoException).code).startsWith('Z_')) throw error;
     throw new CommandError(
       'E_BACKUP_DAMAGED',
       `${name} is truncated or corrupt (${(error as Error).message}). Copy it again.`,
@@ -45,16 +45,6 @@ async function decompressed(input: Chunks): Promise<Chunks> {
   const { magic, chunks } = await peek(input);
   // The pipeline destroys its last stream with any error, so the reader gets it and the callback has nothing to do.
   return magic === '1f8b' ? pipeline(Readable.from(chunks, { highWaterMark: 1 }), createGunzip(), () => undefined) : chunks;
-}
-
-async function inUtf8(input: Chunks): Promise<Chunks> {
-  const { magic, chunks } = await peek(input);
-  if (magic !== 'fffe' && magic !== 'feff') return chunks;
-  const decoder = new TextDecoder(magic === 'fffe' ? 'utf-16le' : 'utf-16be', { fatal: true });
-  return (async function* () {
-    for await (const chunk of chunks) yield Buffer.from(decoder.decode(chunk, { stream: true }));
-    yield Buffer.from(decoder.decode());
-  })();
 }
 
 /** Returns the first two bytes in hexadecimal, and the whole input. */

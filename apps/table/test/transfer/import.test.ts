@@ -16,15 +16,15 @@ async function parsed(chunks: Iterable<Buffer>): Promise<unknown[]> {
   return found;
 }
 
-test('lines are read from any encoding and line ending, wherever the chunks end', async () => {
+test('lines are read plain or gzipped, with any line ending, wherever the chunks end', async () => {
   const text = '\uFEFF["é"]\r\n\r\n \n["😀\u2028"]';
-  const utf16 = Buffer.from(text, 'utf16le');
-  for (const bytes of [Buffer.from(text), gzipSync(text), utf16, Buffer.from(utf16).swap16(), gzipSync(utf16)])
+  for (const bytes of [Buffer.from(text), gzipSync(text)])
     expect(await parsed([...bytes].map((byte) => Buffer.of(byte)))).toEqual([
       [1, ['é']],
       [4, ['😀\u2028']],
     ]);
   expect(await parsed([])).toEqual([]);
+  await expect(parsed([Buffer.from(text, 'utf16le')])).rejects.toThrow(/line 1: the file is not UTF-8 text.*PowerShell/u);
 });
 
 test('a truncated gzip file and a line without end are refused', async () => {

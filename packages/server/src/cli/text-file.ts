@@ -1,6 +1,6 @@
-import { isUtf8 } from 'node:buffer';
 import { closeSync, openSync, readSync } from 'node:fs';
 import { checkOptionNames } from '@quorate/interface/internal';
+import { decodeFile, notUtf8 } from './decode-file.ts';
 
 /** The content of a text file, or why it cannot be read. `bad` continues a sentence that begins with the file's name. */
 export type TextFile = { readonly text: string } | { readonly bad: string; readonly missing?: true };
@@ -28,12 +28,10 @@ export function readTextFile(path: string, options: TextFileOptions = {}): TextF
     return { bad: code === 'EISDIR' ? 'is a directory' : `cannot be read (${message})` };
   }
   if (bytes.length > maxBytes) return { bad: 'is larger than 1 MiB' };
-  if (isUtf16(bytes)) return { bad: 'is UTF-16; save it as UTF-8' };
-  if (bytes.includes(0)) return { bad: 'is not a text file' };
-  const body = bytes.toString('hex', 0, 3) === 'efbbbf' ? bytes.subarray(3) : bytes;
-  const encoding = isUtf8(body) ? 'utf8' : fallback;
-  if (encoding === undefined) return { bad: 'is not valid UTF-8; save it as UTF-8' };
-  return { text: body.toString(encoding).replaceAll(/\r\n?/gu, '\n') };
+  // The fallback must not turn a byte-order mark into letters.
+  const text = decodeFile(bytes) ?? (fallback && decodeFile(Buffer.from(bytes.toString(fallback).replace(/^\xEF\xBB\xBF/u, ''))));
+  if (text === undefined) return { bad: notUtf8 };
+  return { text: text.replaceAll(/\r\n?/gu, '\n') };
 }
 
 // The path may name a pipe or a device, whose size is unknown.
@@ -48,9 +46,4 @@ function readAtMost(path: string, limit: number): Buffer {
   } finally {
     closeSync(file);
   }
-}
-
-/** Detects UTF-16 by its byte-order mark, or by a zero byte in each of the first two ASCII characters. */
-function isUtf16(bytes: Buffer): boolean {
-  return /^(?:fffe|feff|(?:(?!00)..00){2}|(?:00(?!00)..){2})/u.test(bytes.toString('hex', 0, 4));
 }

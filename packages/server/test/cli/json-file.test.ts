@@ -21,10 +21,6 @@ describe('a JSON file that a user names', () => {
   test.each([
     ['UTF-8', Buffer.from(text)],
     ['UTF-8 with a byte-order mark', Buffer.from(`\uFEFF${text}`)],
-    ['UTF-16 as a shell of Windows redirects it', littleEndian(`\uFEFF${text}`)],
-    ['UTF-16 without a byte-order mark', littleEndian(text)],
-    ['big-endian UTF-16', littleEndian(`\uFEFF${text}`).swap16()],
-    ['big-endian UTF-16 without a byte-order mark', littleEndian(text).swap16()],
     ['lines that end with CRLF', Buffer.from(text.replaceAll('\n', '\r\n'))],
   ])('is read where it was saved as %s', (_how, bytes) => {
     expect(read(bytes)).toEqual({ value });
@@ -34,8 +30,9 @@ describe('a JSON file that a user names', () => {
     ['an empty file', '', /^is empty$/],
     ['no JSON', 'no JSON', /^is not JSON \(Unexpected token/],
     ['half a file', text.slice(0, 20), /^is not JSON \(/],
-    ['a legacy code page', Buffer.from(text, 'latin1'), /^is not UTF-8 text; save it again as UTF-8$/],
-    ['UTF-16 that was cut in the middle of a character', littleEndian(text).subarray(0, 21), /^is not UTF-16LE text/],
+    ['a legacy code page', Buffer.from(text, 'latin1'), /^is not UTF-8 text; save it as UTF-8/],
+    ['UTF-16', littleEndian(`\uFEFF${text}`), /^is not UTF-8 text; .*PowerShell/],
+    ['UTF-16 without a byte-order mark', littleEndian('[1]'), /^is not UTF-8 text/],
   ])('is refused with the cause: %s', (_what, bytes, problem) => {
     expect(read(bytes)).toEqual({ problem: expect.stringMatching(problem), exit: 65 });
   });

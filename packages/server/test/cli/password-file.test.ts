@@ -23,7 +23,7 @@ test.each([
   ['', 'is empty'],
   [' \n\n', 'is empty'],
   ['one\ntwo\n', 'has 2 lines'],
-  [Buffer.from('\uFEFFone', 'utf16le'), 'is UTF-16'],
+  [Buffer.from('\uFEFFone', 'utf16le'), 'is not UTF-8 text'],
 ])('the password file %j is refused because it %s', async (content, cause) => {
   await expect(passwordIn(content)).rejects.toThrow(new RegExp(`^E_FLAG_VALUE: --password-file .* ${cause}`, 'u'));
 });
