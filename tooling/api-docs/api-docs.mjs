@@ -35,7 +35,8 @@ function entryPoints() {
 
 function writeTsconfig(files) {
   const path = join(cacheFolder, 'api-docs.tsconfig.json');
-  const compilerOptions = { types: ['node'], composite: false, noEmit: true, rootDir: root };
+  // TypeDoc runs on TypeScript 6, which has the features of ES2026 only under this name.
+  const compilerOptions = { lib: ['esnext'], types: ['node'], composite: false, noEmit: true, rootDir: root };
   mkdirSync(cacheFolder, { recursive: true });
   writeFileSync(path, JSON.stringify({ extends: '../tsconfig.base.json', compilerOptions, files }));
   return path;

@@ -9,8 +9,12 @@ import type { KvStateMachine, StoreMachine } from '../store/kv-state-machine.ts'
 import type { MvccStore } from '../store/mvcc/mvcc-store.ts';
 import type { EtcdSettings } from './etcd-settings.ts';
 
-/** The part of a replica that the etcd server uses. */
-export type KvReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'status' | 'moveLeader' | 'changeMembers' | 'hooks'>;
+/**
+ * The part of a replica that the etcd server uses. Without `changeMembers`, membership changes fail as unimplemented; without
+ * `moveLeader` or `transfer`, MoveLeader to another member times out.
+ */
+export type KvReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'status'> &
+  Partial<Pick<Replica, 'transfer' | 'moveLeader' | 'changeMembers' | 'hooks'>>;
 
 /** The options that say which member the etcd API serves, and with which limits. */
 export interface EtcdServiceOptions {

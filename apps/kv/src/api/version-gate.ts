@@ -1,5 +1,4 @@
 import type { Host } from '@quorate/interface';
-import type { ReplicaStatus } from '@quorate/replica';
 import { Code, rpcStatus } from '../grpc/rpc-status.ts';
 import type { RpcStatus } from '../grpc/rpc-status.ts';
 import type { KvReplica } from './context.ts';

@@ -28,8 +28,9 @@ export function readTextFile(path: string, options: TextFileOptions = {}): TextF
     return { bad: code === 'EISDIR' ? 'is a directory' : `cannot be read (${message})` };
   }
   if (bytes.length > maxBytes) return { bad: 'is larger than 1 MiB' };
-  // The fallback must not turn a byte-order mark into letters.
-  const text = decodeFile(bytes) ?? (fallback && decodeFile(Buffer.from(bytes.toString(fallback).replace(/^\xEF\xBB\xBF/u, ''))));
+  let text = decodeFile(bytes);
+  // The fallback would turn a byte-order mark into letters.
+  if (fallback !== undefined && !bytes.includes(0)) text ??= bytes.toString(fallback).replace(/^\xEF\xBB\xBF/u, '');
   if (text === undefined) return { bad: notUtf8 };
   return { text: text.replaceAll(/\r\n?/gu, '\n') };
 }

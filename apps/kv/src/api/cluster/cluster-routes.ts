@@ -12,6 +12,7 @@ import type { Config, Consistency, MemberId } from '@quorate/interface';
 import type { MemberRequest, ReplicaStatus } from '@quorate/replica';
 import { peerUrlsOf } from '@quorate/server/service';
 import type { RpcCall } from '../../grpc/rpc-server.ts';
+import { Code, rpcStatus } from '../../grpc/rpc-status.ts';
 import { Method } from '../../store/method.ts';
 import type { MemberContext, RouteContext, UserCall } from '../context.ts';
 import { consensusFailure, etcdErrors } from '../etcd-errors.ts';
@@ -105,6 +106,8 @@ function listOf(members: Member[]): Uint8Array {
 
 function change(service: RouteContext, call: UserCall, request: MemberRequest, encode: typeof listOf): void {
   const { replica } = service.options;
+  if (replica.changeMembers === undefined)
+    return service.fail(call, rpcStatus(Code.unimplemented, 'this replica does not support membership changes'));
   return replica.changeMembers(request, service.deadlineOf(call), (error) => {
     call.hasTakenEffect = error === undefined;
     if (error === undefined) withMembers(service, call, 'local', encode);
