@@ -5,9 +5,12 @@ import { runChild } from './child.mjs';
 import { writeJson } from './public-packages.mjs';
 
 const limitMs = 300_000;
-const yarn = ['npm', 'exec', '--yes', '--prefer-offline', '--package=@yarnpkg/cli-dist@4.19.0', '--', 'yarn'];
+/** Users have the latest releases, whatever this repository pins. */
+const latest = (name, command) => ['npm', 'exec', '--yes', `--package=${name}@latest`, '--', command];
+const managers = { pnpm: latest('pnpm', 'pnpm'), Yarn: latest('@yarnpkg/cli-dist', 'yarn') };
 const program = `import assert from 'node:assert/strict';
 import { testCluster } from '@quorate/testing';
+import '@quorate/transport-zeromq';
 
 const cluster = await testCluster({ state: { name: 'counter', initial: { total: 1 }, apply: (state, n) => (state.total += n) } });
 assert.equal(await cluster.members.n1.execute(2), 3);
@@ -20,17 +23,18 @@ await cluster.close();
  * @param {{ directory: string }} setup
  */
 export async function tryPackageManagers({ directory }) {
-  // Yarn does not read npm's settings.
+  // Yarn does not read npm's settings, and pnpm does not read its variables.
   const registry = await runChild('npm', ['config', 'get', 'registry'], { cwd: directory, limitMs });
   const env = {
     YARN_HTTPS_CA_FILE_PATH: process.env.npm_config_cafile,
     ...process.env,
     YARN_NPM_REGISTRY_SERVER: registry.output.trim(),
+    pnpm_config_registry: registry.output.trim(),
     YARN_GLOBAL_FOLDER: join(directory, 'yarn-cache'),
     YARN_ENABLE_TELEMETRY: '0',
   };
   const results = [];
-  for (const [name, manager] of Object.entries({ pnpm: ['pnpm'], Yarn: yarn })) {
+  for (const [name, manager] of Object.entries(managers)) {
     const cwd = join(directory, name);
     mkdirSync(cwd);
     writeJson(join(cwd, 'package.json'), { private: true });
@@ -38,7 +42,7 @@ export async function tryPackageManagers({ directory }) {
     const run = async (command, ...args) => (await runChild(command, args, { cwd, env, limitMs })).problem;
     const problem =
       (await run(process.execPath, '../packed/add-resolutions.mjs')) ??
-      (await run(...manager, 'add', '../packed/testing.tgz')) ??
+      (await run(...manager, 'add', '../packed/testing.tgz', '../packed/transport-zeromq.tgz')) ??
       (await run(...manager, 'node', 'main.mjs'));
     results.push({ title: `the packed folder installs with ${name}`, problem });
   }
