@@ -129,6 +129,22 @@ describe('a command on many records', () => {
     expect(reads[0]?.json).toHaveLength(left);
   });
 
+  it('delays the list of members', async () => {
+    const cluster = await startCluster({ size: 1 });
+    const member = cluster.leader();
+    member.execute({ op: 'transact', operations: names.map((key) => ({ verb: 'set', key })) });
+    const { table } = member.machine.state.keys;
+    const remove = table.delete.bind(table);
+    let read: ReturnType<typeof member.begin> | undefined;
+    table.delete = (id) => {
+      if (member.machine.isMidCommand) expect((read ??= member.begin('GET /v1/agent/members')).isDone).toBe(false);
+      remove(id);
+    };
+    member.http('DELETE /v1/kv/a/?recurse');
+    cluster.until(() => read?.isDone === true);
+    expect(read?.json).toHaveLength(1);
+  });
+
   it('delays a long list whose turn to be sent comes between its slices', async () => {
     const cluster = await startCluster({ size: 1 });
     const member = cluster.leader();

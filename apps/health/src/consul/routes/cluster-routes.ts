@@ -1,4 +1,5 @@
 import type { MemberId } from '@quorate/interface';
+import { betweenCommands } from '../../agent/member.ts';
 import { addressOf, hostAndPort } from '../../machine/catalog/records.ts';
 import type { Call } from '../call.ts';
 import { nodeIdOf } from '../catalog/views.ts';
@@ -19,7 +20,7 @@ function localRoute(path: string, valueOf: (call: Call) => unknown): Route {
     setReadHeaders(call, call.member.machine.state.catalog.nodeTable.index);
     call.json(valueOf(call));
   };
-  return { method: 'GET', path, serve };
+  return { method: 'GET', path, serve: (call) => betweenCommands(call.member, () => call.proceed(undefined, () => serve(call))) };
 }
 
 function peerAddress({ member }: Call, id: MemberId | undefined): string {
