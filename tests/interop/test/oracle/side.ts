@@ -68,6 +68,8 @@ export class Side {
     return {
       messages,
       send,
+      /** The text of the status that has ended the stream. */
+      endText: () => decodeURIComponent(seen['grpc-message']),
       /** Sends the only request, and resolves with the answer. */
       ask(request: object) {
         send(request);

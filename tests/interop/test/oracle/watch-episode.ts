@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { KeyRequests } from './key-requests.ts';
 import { show } from './messages.ts';
 import { withoutEmptyRanges, withPreviousPuts } from './named-differences.ts';
@@ -10,6 +11,8 @@ export async function watchEpisode(make: KeyRequests, write: () => Promise<void>
   const user = make.user();
   const watches = new Watches(pair, user);
   pair.revision = (await pair.etcd.inspect('Maintenance/Status')).header.revision;
+  const authRevision = async () => (await pair.etcd.inspect('Auth/AuthStatus')).authRevision;
+  const firstAuthRevision = await authRevision();
   for (let left = 6; left > 0; left--) {
     await watches.create({
       ...withoutEmptyRanges(user, make.keys()),
@@ -25,6 +28,10 @@ export async function watchEpisode(make: KeyRequests, write: () => Promise<void>
   await watches.cancel(rng.below(4));
   for (let left = 6; left > 0; left--) await write();
   await watches.compareEvents();
+  if (watches.hasLostPermission) {
+    assert.notEqual(await authRevision(), firstAuthRevision, 'a watch lost a permission, but users and roles are unchanged');
+    pair.count('Watch/Watch lost a permission');
+  }
   watches.close();
 }
 
@@ -40,16 +47,23 @@ class Watches {
     this.streams = [pair.etcd, pair.ours].map((side) => side.open('Watch/Watch', user));
   }
 
+  /** The README names this difference: our stream ends when its user loses a permission, and etcd's goes on. */
+  get hasLostPermission(): boolean {
+    return this.streams[1].endText().includes('has lost a permission');
+  }
+
   async create(createRequest): Promise<void> {
     for (const stream of this.streams) stream.send({ createRequest });
-    const { watchId, canceled, cancelReason } = await this.next(`the watcher ${show(createRequest)}`, (one) => one.created);
+    const created = await this.next(`the watcher ${show(createRequest)}`, (one) => one.created);
+    if (created === undefined) return;
+    const { watchId, canceled, cancelReason } = created;
     this.pair.count(`Watch/Watch ${cancelReason || 'ok'}`);
     if (canceled) return;
     if (createRequest.startRevision === 0 || createRequest.startRevision >= this.pair.compacted) {
       this.active.set(watchId, createRequest);
       return;
     }
-    await this.next('the end of a compacted watcher', (one) => one.canceled);
+    if ((await this.next('the end of a compacted watcher', (one) => one.canceled)) === undefined) return;
     this.pair.count('Watch/Watch compacted');
     // The README names this difference: etcd keeps the id until the client cancels too.
     this.streams[0].send({ cancelRequest: { watchId } });
@@ -74,9 +88,11 @@ class Watches {
       const isNewest = (one) => isProgress(one) && one.header.revision >= pair.revision;
       ours.send({ progressRequest: {} });
       // etcd drops a request that comes too early.
-      await until('progress of etcd', () => theirs.messages.some(isNewest) || theirs.send({ progressRequest: {} }), 10);
+      const hasProgress = () => this.hasLostPermission || theirs.messages.some(isNewest);
+      await until('progress of etcd', () => hasProgress() || theirs.send({ progressRequest: {} }), 10);
       await this.next('the progress', isNewest);
     }
+    if (this.hasLostPermission) return;
     const [expected, got] = this.streams.map(({ messages }) => byWatcher(messages.splice(0)));
     for (const id of new Set([...expected.keys(), ...got.keys()])) {
       pair.compare(`what the watcher ${show(active.get(id))} got`, withPreviousPuts(expected.get(id), got.get(id)), got.get(id));
@@ -89,7 +105,9 @@ class Watches {
   }
 
   private async next(what: string, matches) {
-    const [theirs, ours] = await Promise.all(this.streams.map((stream) => until(what, () => take(stream, matches))));
+    const nextOf = (stream) => until(what, () => this.hasLostPermission || take(stream, matches));
+    const [theirs, ours] = await Promise.all(this.streams.map(nextOf));
+    if (this.hasLostPermission) return undefined;
     this.pair.compare(what, theirs, ours);
     return theirs;
   }

@@ -57,7 +57,7 @@ const inHttp: readonly IntendedDifference[] = [
       /Connect|SuccessBefore|node-meta|=xml|-1|65536|CheckID|\/$|\w{513}/.test(one.request),
   },
   {
-    text: 'Unknown fields are logged, empty checks and tagged addresses are skipped, and a flag may be `yes` or `no`.',
+    text: 'Unknown parameters and fields are refused, and empty checks and tagged addresses are skipped. The value of a flag counts, so `recurse=false` or `recurse=no` deletes no tree.',
     covers: (one) =>
       (hasStatuses(one, 200, 400) && /"Unknown"|"Checks":\[\{\}\]|=no$/.test(one.request)) ||
       (one.path.endsWith('TaggedAddresses') && one.ours === undefined && isEmpty(one.theirs)),
