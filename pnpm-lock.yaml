@@ -241,7 +241,7 @@ importers:
         specifier: workspace:^
         version: link:../kv
       '@quorate/lock':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../lock
       '@quorate/member':
         specifier: workspace:*
@@ -559,10 +559,10 @@ importers:
         specifier: workspace:^
         version: link:../../packages/replica
       '@quorate/simulator':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/simulator
       '@quorate/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/testing
       '@quorate/zab':
         specifier: workspace:^
@@ -597,10 +597,10 @@ importers:
         specifier: workspace:*
         version: link:../../packages/conformance
       '@quorate/groups':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/groups
       '@quorate/health':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../health
       '@quorate/host':
         specifier: workspace:^
@@ -609,13 +609,13 @@ importers:
         specifier: workspace:*
         version: link:../../packages/interface
       '@quorate/kv':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../kv
       '@quorate/linearizability':
         specifier: workspace:^
         version: link:../../packages/linearizability
       '@quorate/lock':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../lock
       '@quorate/member':
         specifier: workspace:*
@@ -1106,7 +1106,7 @@ importers:
         specifier: workspace:^
         version: link:../codec-protobuf
       '@quorate/groups':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../groups
       '@quorate/host':
         specifier: workspace:^

@@ -1,10 +1,12 @@
-import { resolveNodeOptions, startNode } from '../../packages/groups/src/assembly.ts';
-import type { HostedReplica, StartedNode } from '../../packages/groups/src/assembly.ts';
+import { resolveNodeOptions } from '../../packages/groups/src/api/node-options.ts';
+import { startNode } from '../../packages/groups/src/api/open-node.ts';
+import type { HostedReplica } from '../../packages/groups/src/assembly.ts';
+import type { StartedNode } from '../../packages/groups/src/api/open-node.ts';
 import type { GroupNode, Machines, NodeEvent, NodeOptions } from '../../packages/groups/src/index.ts';
 import type { CoreKind, Failure } from '../../packages/interface/src/index.ts';
 import { multiPaxos } from '../../packages/multi-paxos/src/index.ts';
 import { raft } from '../../packages/raft/src/index.ts';
-import { nodeUrl, VirtualNodes } from '../../packages/simulator/src/internal.ts';
+import { nodeUrl, VirtualNodes } from '../../packages/simulator/src/awaiting/virtual-nodes.ts';
 import { memoryMedium, memorySharedStorage, type MemoryMedium } from '../../packages/storage-memory/src/index.ts';
 import { zab } from '../../packages/zab/src/index.ts';
 

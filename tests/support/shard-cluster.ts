@@ -1,4 +1,4 @@
-import { resolveShardNodeOptions, startShardNode } from '../../packages/shards/src/assembly.ts';
+import { resolveShardNodeOptions, startShardNode } from '../../packages/shards/src/api/open-node.ts';
 import type { PartitionState } from '../../packages/shards/src/partition/partition-state.ts';
 
 /** The option `start` of a `TestCluster` whose nodes have spaces. */

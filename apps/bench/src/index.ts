@@ -24,9 +24,7 @@ export type {
 export { compareSimulated } from './studies/simulated/compare-simulated.ts';
 export type { Comparison, SimulatedChoice } from './studies/simulated/compare-simulated.ts';
 export { htmlReport } from './report/html/html-report.ts';
-export { markdownReport } from './report/markdown.ts';
 export { reportDocument } from './report/report-document.ts';
-export { terminalReport } from './report/terminal.ts';
 
 // Types of the result files and of the reports.
 export { resultFormat } from './report/result/bench-result.ts';

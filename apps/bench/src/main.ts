@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { keepHangupIgnored, onTerminationSignal } from '@quorate/server/service';
+import { keepHangupIgnored, onTerminationSignal } from '@quorate/server/internal';
 import { benchProgram } from './cli/bench-program.ts';
 
 /** The entry point of `quorate-bench`. Runs the command line and sets the exit code. */

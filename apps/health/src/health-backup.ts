@@ -1,4 +1,4 @@
-import { CommandError, httpBackupDownload, type BackupDefinition } from '@quorate/server/service';
+import { type BackupDefinition, CommandError, httpBackupDownload } from '@quorate/server/service';
 import type { HttpBackupOptions } from '@quorate/server/service';
 import { readTokens, tokenFileFlag } from './access/token-file.ts';
 import type { HealthStateMachine } from './machine/health-state-machine.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
-import { descriptorCounts, type ServiceContext, type ServiceDefinition } from '@quorate/server/service';
-import { requestTimeoutOf, watchCertificates } from '@quorate/server/internal';
+import type { ServiceContext, ServiceDefinition } from '@quorate/server/service';
+import { descriptorCounts, requestTimeoutOf, watchCertificates } from '@quorate/server/internal';
 import { startAgent, type Agent } from './agent/start-agent.ts';
 import { DeadlineFile } from './checks/deadline-file.ts';
 import { probe } from './checks/probe.ts';

@@ -1,5 +1,5 @@
-import { refuseProtection } from '@quorate/server/internal';
-import { readVariables, type SettingsImporter } from '@quorate/server/service';
+import { readVariables, refuseProtection } from '@quorate/server/internal';
+import type { SettingsImporter } from '@quorate/server/service';
 
 const ofImages = /^(?:CONSUL_|REDIS_|VALKEY_|SENTINEL_|ALLOW_EMPTY_PASSWORD$)/u;
 /** These configure Consul's clients, or the login at a monitored server. Nothing is left open without them. */

@@ -1,5 +1,4 @@
-import { runProgram } from '@quorate/server/service';
-import { httpProtocolCommand } from '@quorate/server/internal';
+import { httpProtocolCommand, runProgram } from '@quorate/server/internal';
 import { healthService } from './health-service.ts';
 import { healthAccess } from './health-backup.ts';
 

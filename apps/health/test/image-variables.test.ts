@@ -1,4 +1,4 @@
-import { firstStartFlags } from '@quorate/server/service';
+import { firstStartFlags } from '@quorate/server/internal';
 import { expect, test } from 'vitest';
 import { healthService } from '../src/health-service.ts';
 

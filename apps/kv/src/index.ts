@@ -13,5 +13,3 @@ export type { EtcdServer, EtcdServerOptions } from './api/etcd-server.ts';
 export type { EtcdSettings, JwtKeys } from './api/etcd-settings.ts';
 export type { EtcdServiceOptions, KvReplica } from './api/context.ts';
 export type { Http2ServerName } from './grpc/grpc-server.ts';
-export { publishMember } from './api/cluster/member-publisher.ts';
-export type { MemberPublisherOptions } from './api/cluster/member-publisher.ts';

@@ -1,9 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { invariant } from '@quorate/interface';
-import { processMemory } from '@quorate/server/service';
+import { prefixedGauge, processMemory, requestTimeoutOf } from '@quorate/server/internal';
 import type { Counter, ServiceListener, MemberFlags, Metrics, ServiceContext, ServiceDefinition } from '@quorate/server/service';
-import { prefixedGauge, requestTimeoutOf } from '@quorate/server/internal';
 import { createAuthenticator, type Authenticator } from './access/authenticator.ts';
 import { lockClientGuard } from './access/native-guard.ts';
 import { isAuthenticationOn } from './access/policy.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { crc32 } from 'node:zlib';
-import { Fuzzer } from '@quorate/testing/seeds';
+import { Fuzzer } from '@quorate/testing/internal';
 
 /** The module of `--config`, whose default export is the argument of `fuzz`. */
 export interface Config {

@@ -5,23 +5,17 @@
  */
 
 // Running a seed, and selecting a protocol.
-export { protocolNamed, protocolNames } from './protocols.ts';
+export { protocolNamed } from './protocols.ts';
 export type { ProtocolUnderTest } from './protocols.ts';
 export { planOf, runSeed } from './run-seed.ts';
 export type { SeedReport, SeedRun } from './run-seed.ts';
-export { serviceNamed, serviceNames } from './services.ts';
 export type { ServiceUnderTest } from './services.ts';
 export type { CheckedWorkload, HistoryCheckResult, UnknownCall } from './workloads/workload.ts';
 export { shrinkPlan } from '@quorate/testing/seeds';
 export type { ShrinkResult, ShrinkOptions, ShrinkStep } from '@quorate/testing/seeds';
-export { traceText } from './trace/trace-format.ts';
-export { tracedRun } from './trace/traced-run.ts';
-export type { TracedRun } from './trace/traced-run.ts';
-export type { TraceLine } from './trace/trace-format.ts';
 
 // Coverage points and injected bugs.
 export type { CoveragePoint, CoverageCounts } from './coverage.ts';
 export { detectInjectedBug } from './injected-bugs/detect.ts';
 export type { BugDetectionReport } from './injected-bugs/detect.ts';
 export type { InjectedBug } from './injected-bugs/injected-bug.ts';
-export { injectedBugs } from './injected-bugs/catalogue.ts';

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { keepHangupIgnored, onTerminationSignal } from '@quorate/server/service';
-import { writableFolderAdvice } from '@quorate/server/internal';
+import { keepHangupIgnored, onTerminationSignal, writableFolderAdvice } from '@quorate/server/internal';
 import { WorkerPool } from './campaign/worker-pool.ts';
 import { simProgram } from './cli/sim-program.ts';
 

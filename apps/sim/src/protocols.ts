@@ -1,6 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { Observer, Plan, SimulationContext } from '@quorate/simulator';
-import { builtInProtocols, multiPaxosOptions } from '@quorate/testing/seeds';
+import { builtInProtocols, multiPaxosOptions } from '@quorate/testing/internal';
 import type { SimulatedProtocol } from '@quorate/testing/seeds';
 import { multiPaxosInvariants } from './invariants/multi-paxos/index.ts';
 import { raftInvariants } from './invariants/raft/index.ts';
@@ -36,7 +36,7 @@ const protocols = builtInProtocols.map((protocol): ProtocolUnderTest => {
 /** The values of `--protocol`. */
 export const protocolNames: readonly string[] = protocols.map(({ name }) => name);
 
-/** Returns the protocol with this name (see {@link protocolNames}), or undefined if there is none. */
+/** Returns the protocol with this name, such as `raft`, or undefined if there is none. */
 export function protocolNamed(name: string): ProtocolUnderTest | undefined {
   return protocols.find((protocol) => protocol.name === name);
 }

@@ -1,9 +1,9 @@
 import { crc32 as portableCrc32 } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
-import { simulate, skipStaleMembers } from '@quorate/simulator';
+import { simulate } from '@quorate/simulator';
+import { skipStaleMembers, slowMemberRoomMs } from '@quorate/simulator/internal';
 import type { BugInjectors, Observer, Plan, SimulationContext, SimulationResult } from '@quorate/simulator';
-import { slowMemberRoomMs } from '@quorate/simulator/internal';
-import { planOf as drawnPlan, simulationSetup } from '@quorate/testing/seeds';
+import { planOf as drawnPlan, simulationSetup } from '@quorate/testing/internal';
 import { Coverage } from './coverage.ts';
 import type { CoverageCounts, CoveragePoint } from './coverage.ts';
 import { Engines } from './engines/engines.ts';

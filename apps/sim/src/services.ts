@@ -1,7 +1,7 @@
 import { encodeText, invariant } from '@quorate/interface';
 import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
-import { encodeCommand, wholeState } from '@quorate/member/assembly';
+import { encodeCommand, wholeState } from '@quorate/member/internal';
 import type { Plan, SimulationContext } from '@quorate/simulator';
 import type { SimulatedService } from '@quorate/testing/seeds';
 import { lifecycleNames } from './lifecycle/lifecycle-plan.ts';

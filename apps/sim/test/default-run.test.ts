@@ -1,4 +1,5 @@
-import { faultKinds, referencePlan } from '@quorate/simulator';
+import { faultKinds } from '@quorate/simulator';
+import { referencePlan } from '@quorate/simulator/internal';
 import { describe, expect, test } from 'vitest';
 import { drawnFaults, faultSettings } from '../src/campaign/drawn-faults.ts';
 import type { Executor } from '../src/campaign/task.ts';

@@ -9,7 +9,7 @@ import type { SeedTask } from '../src/campaign/task.ts';
 import { decorateCore } from '../src/injected-bugs/decorate.ts';
 import { protocolNamed } from '../src/protocols.ts';
 import { planOf, runSeed } from '../src/run-seed.ts';
-import { tracedRun } from '../src/trace/traced-run.ts';
+import { traced } from '../src/trace/traced-run.ts';
 
 const found = protocolNamed('raft');
 if (found === undefined) throw new Error('raft must be a known protocol');
@@ -67,7 +67,7 @@ test('one Math.random anywhere is found by running a seed twice', async () => {
 
 test('tracing does not change the run', () => {
   const plan = planOf(raft, 8, 5);
-  const { report, lines } = tracedRun({ protocol: raft, plan });
+  const { report, lines } = traced((hooks) => runSeed({ protocol: raft, plan, ...hooks }));
   expect(report).toEqual(runSeed({ protocol: raft, plan }));
   expect(lines.length).toBeGreaterThan(100);
   for (const [i, { atMs }] of lines.entries()) expect(atMs).toBeGreaterThanOrEqual(lines[i - 1]?.atMs ?? 0);

@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
-import type { Shards } from '@quorate/shards/assembly';
+import type { Shards } from '@quorate/shards/internal';
 import type { TableNode } from './context.ts';
 import { ApiError, invalid } from './errors.ts';
 import { Expiry } from './expiry.ts';

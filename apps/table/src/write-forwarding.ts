@@ -1,5 +1,5 @@
 import { ConsensusError, decodeText, encodeText } from '@quorate/interface';
-import type { Shards } from '@quorate/shards/assembly';
+import type { Shards } from '@quorate/shards/internal';
 import { callTimeoutOf } from './context.ts';
 import { ApiError } from './errors.ts';
 import type { Write } from './storage/plans.ts';

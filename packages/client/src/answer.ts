@@ -1,6 +1,6 @@
-import { at, consensusErrorCodes, decodeText, reportedMethods } from '@quorate/interface';
+import { at, consensusErrorCodes, decodeText } from '@quorate/interface';
+import { reportedMethods, splitCode } from '@quorate/interface/internal';
 import type { ClientResults, ConsensusErrorCode, MemberId, ReadReport } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
 
 /** A member's reply to one operation. `code` is undefined on success. */
 export interface Answer {

@@ -2,18 +2,16 @@ import {
   checkBytes,
   checkCallback,
   checkCallOptions,
-  checkMilliseconds,
-  checkReadChoice,
-  checkReadLevel,
-} from '@quorate/interface';
-import type { ReadChoice, ReadLevel } from '@quorate/interface';
-import {
   checkCommandId,
   checkListenerOptionNames,
+  checkMilliseconds,
   checkOptionNames,
+  checkReadChoice,
+  checkReadLevel,
   executeOptionNames,
   readOptionNames,
 } from '@quorate/interface/internal';
+import type { ReadChoice, ReadLevel } from '@quorate/interface';
 import { NativeClient } from './native-client.ts';
 import type { ClientStatus } from './client-status.ts';
 import type { Done, Operation } from './operation.ts';

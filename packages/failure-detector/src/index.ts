@@ -5,15 +5,15 @@
  */
 
 // For users.
-export { defaultFixedTimeoutOptions, fixedTimeout } from './strategies/fixed-timeout.ts';
+export { fixedTimeout } from './strategies/fixed-timeout.ts';
 export type { FixedTimeoutOptions } from './strategies/fixed-timeout.ts';
-export { bertier, defaultBertierOptions } from './strategies/bertier.ts';
+export { bertier } from './strategies/bertier.ts';
 export type { BertierOptions } from './strategies/bertier.ts';
-export { chen, defaultChenOptions } from './strategies/chen.ts';
+export { chen } from './strategies/chen.ts';
 export type { ChenOptions } from './strategies/chen.ts';
-export { defaultPhiAccrualOptions, phiAccrual } from './strategies/phi-accrual.ts';
+export { phiAccrual } from './strategies/phi-accrual.ts';
 export type { PhiAccrualOptions } from './strategies/phi-accrual.ts';
-export { defaultStallMeterOptions, stallMeter } from './stalls/stall-meter.ts';
+export { stallMeter } from './stalls/stall-meter.ts';
 export type { Stall, StallMeter, StallMeterOptions } from './stalls/stall-meter.ts';
 export { ExpiryTracker } from './expiry/expiry-tracker.ts';
 export type { ExpiryTrackerOptions } from './expiry/expiry-tracker.ts';
@@ -27,7 +27,6 @@ export type { TraceCut } from './traces/cut-trace.ts';
 export { measureQuality } from './evaluation/detection-quality.ts';
 export type { DetectionQuality } from './evaluation/detection-quality.ts';
 export { formatTradeOff } from './evaluation/format-trade-off.ts';
-export { generateTrace } from './traces/generate-trace.ts';
 export type { TraceSize } from './traces/generate-trace.ts';
 export { replayTrace } from './evaluation/replay.ts';
 export type { PeerReplay } from './evaluation/replay.ts';

@@ -32,18 +32,7 @@ export type { Config, Destination, MemberInfo } from './core/config.ts';
 export type { Epoch, EpochRun, Index, IndexRange, LinkId, MemberId, WriteNumber } from './identifiers.ts';
 
 // For implementers of cores, storages, transports, codecs and runtimes.
-export {
-  argumentError,
-  checkBytes,
-  checkCallback,
-  checkCallOptions,
-  checkConsistency,
-  checkMilliseconds,
-  checkReadChoice,
-  checkReadLevel,
-  describeValue,
-  isBytes,
-} from './validation/arguments.ts';
+export { argumentError, isBytes } from './validation/arguments.ts';
 export { decodeConfig, encodeConfig, isChanged } from './core/config.ts';
 export type { Core, CoreAbilities, CoreInput, CoreKind, CoreLimits, CoreSetup, CoreStatus, ProposalRun } from './core/core.ts';
 export type { QuorumSizes } from './core/quorum-sizes.ts';
@@ -52,13 +41,12 @@ export { crc32, crc32Polynomial, joinCrc32 } from './encoding/crc32.ts';
 export type { Crc32 } from './encoding/crc32.ts';
 export { leaseProblems, leaseRule } from './core/lease.ts';
 export type { LeaseGrant, LeaseOptions } from './core/lease.ts';
-export { reportedMethods } from './reads.ts';
 export type { Effects, Lane, ReadMethod, ReadResult, RejectReason, RoleChange, Send } from './core/effects.ts';
 export { countWithin, lastOf, noops, packPayloads, payloadBytes, payloadOf, placeEntries, sliceEntries } from './core/entries.ts';
 export type { EntryBatch, EntryKind, Payloads } from './core/entries.ts';
-export { consensusErrorCodes, failure, isFailure, lostDataAdvice, noDataAdvice } from './errors.ts';
+export { consensusErrorCodes, failure, isFailure, lostDataAdvice } from './errors.ts';
 export type { DetectorStrategy, Expectation, FailureDetector, PeerStatus, StatusChange } from './failure-detector.ts';
-export { frameHead, frameTypes, parseFrame } from './network/frame.ts';
+export { frameTypes, parseFrame } from './network/frame.ts';
 export type { Frame, FrameType } from './network/frame.ts';
 export type { Disk, Host } from './host.ts';
 export type { ExpectedIdentity, Identity, ScrubEvent, Storage, StorageMark, StoredMember } from './storage/storage.ts';

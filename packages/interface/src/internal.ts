@@ -32,3 +32,16 @@ export {
   executeOptionNames,
   readOptionNames,
 } from './validation/option-names.ts';
+export { noDataAdvice } from './errors.ts';
+export { frameHead } from './network/frame.ts';
+export { reportedMethods } from './reads.ts';
+export {
+  checkBytes,
+  checkCallback,
+  checkCallOptions,
+  checkConsistency,
+  checkMilliseconds,
+  checkReadChoice,
+  checkReadLevel,
+  describeValue,
+} from './validation/arguments.ts';

@@ -8,13 +8,13 @@
 // Record, check and explain histories.
 export { checkHistory, defaultCheckOptions } from './search/check.ts';
 export type { CheckOptions, CheckReport, PartitionReport, Verdict } from './search/check.ts';
-export { describePartition, explainViolations } from './report/describe-history.ts';
+export { explainViolations } from './report/describe-history.ts';
 export type { Explanation } from './report/describe-history.ts';
 export { fencingProblems } from './checkers/fencing.ts';
 export type { FencedWrite } from './checkers/fencing.ts';
 export { historyFromJson, historyToJson } from './history/history-json.ts';
 export type { ParsedHistory } from './history/history-json.ts';
-export { HistoryError, historyProblems } from './history/history-problems.ts';
+export { HistoryError } from './history/history-problems.ts';
 export { kvModel } from './models/kv-model.ts';
 export type { KvState } from './models/kv-model.ts';
 export type {
@@ -52,10 +52,7 @@ export { describeListViolation } from './transactions/list-violation.ts';
 export type { ListDependency, ListViolation } from './transactions/list-violation.ts';
 
 // Write your own model or recorder.
-export { groupByKeys } from './models/group-by-keys.ts';
-export type { KeyGroup } from './models/group-by-keys.ts';
 export type { Model, Partition, State } from './models/model.ts';
-export { forgetOutcome, isUnknown } from './history/operation.ts';
 export type { Operation } from './history/operation.ts';
 export type { RevisionModel, RevisionStore } from './checkers/revision-replay.ts';
 export { defaultShrinkOptions, shrinkViolation } from './search/shrink.ts';

@@ -15,7 +15,7 @@ export type { Member } from './member.ts';
 export type { ExecuteOptions, MemberContact, PeerStatus, SnapshotInfo } from '@quorate/replica';
 export { defineState } from './state/define-state.ts';
 export { versionOf } from './state/shape/version-of.ts';
-export type { CommandOf, CommandsDefinition, EventOf, Handlers, MutationsDefinition } from './state/define-state.ts';
+export type { CommandOf, CommandsDefinition, EventOf, MutationsDefinition } from './state/define-state.ts';
 export type { Output, StateDefinition } from './state/state-definition.ts';
 export type { Execute, ReplyTo } from './state/execute.ts';
 export type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';

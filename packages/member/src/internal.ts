@@ -10,13 +10,21 @@ export { imposeState } from './operator-calls.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';
 export { reportIgnoredOptions } from './options/ignored-options.ts';
 export { hostsWithFaults, processWarnings } from './errors/process-warnings.ts';
-export { withExecute } from './leader-task/while-leader.ts';
+export { withExecute, LeaderTasks } from './leader-task/while-leader.ts';
 export type { ResultCopy, Selector } from './state/read-types.ts';
 export { wrappedMutations } from './state/mutations/wrapped-mutations.ts';
 export { whenReady } from './when-ready.ts';
 export { holdingParts } from './options/hold-parts.ts';
-export { protocolsRule, readyMadePart } from './options/member-options.ts';
-export { protocolsOf } from './start-member.ts';
+export {
+  protocolsRule,
+  readyMadePart,
+  type Definition,
+  type MemberDefaults,
+  memberOptionRules,
+  resolveDefinition,
+  resolveMemberOptions,
+} from './options/member-options.ts';
+export { protocolsOf, codecOf, type Platform, startMember } from './start-member.ts';
 export { callEngine } from './engine/call-engine.ts';
 export { engineResult } from './engine/engine-result.ts';
 export { engineSamples } from './engine/engine-samples.ts';
@@ -37,3 +45,27 @@ export { timedOf } from './state/deploys/plain-deploys.ts';
 export { slownessSamples } from './slowness-samples.ts';
 export { gauge, prefixedGauge } from './gauge.ts';
 export { mix, mixText } from './state/plain-hash.ts';
+export { defaultHealAfterMs } from './bootstrap/assemble-member.ts';
+export type { MachineChecks } from './bootstrap/machine-checks.ts';
+export { type IdentityRequest, type MemberIdentity, resolveIdentity } from './bootstrap/member-identity.ts';
+export { clusterIdOf, type ClusterMember, genesisOf, memberId, newDiskId, newIncarnationId } from './bootstrap/member-ids.ts';
+export {
+  readStored,
+  rememberGenesis,
+  setMark,
+  unfinishedRestore,
+  unsupported,
+  withOpenStorage,
+} from './bootstrap/stored-member.ts';
+export { splitUrls } from './connect.ts';
+export { closable } from './disposal.ts';
+export { emitWarning } from './errors/emit-warning.ts';
+export { errorOf, throwLater } from './errors/failures.ts';
+export { inOptionTerms } from './errors/option-terms.ts';
+export { type Counter, createMetrics, type Histogram, type MetricLabels, type Metrics, type MetricSample } from './metrics.ts';
+export { clusterOf, openUrlsOf, peerUrlOf, urlProblems, type UrlRules, urlRulesOf, usage } from './options/member-addresses.ts';
+export { isLoopback, isSecure, isWildcard, type MemberUrl, parseMemberUrl, peerSchemes } from './options/member-url.ts';
+export { runningMachines } from './running-machines.ts';
+export { plainProblem } from './state/plain-data.ts';
+export { copyOfAnswer, decodeReply, encodeCommand, plainMachine, type PlainMachine, wholeState } from './state/plain-machine.ts';
+export { readOnly } from './state/read-only.ts';

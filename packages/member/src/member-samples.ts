@@ -1,7 +1,6 @@
-import { reportedMethods } from '@quorate/interface';
-import { memberName } from '@quorate/replica';
+import { reportedMethods } from '@quorate/interface/internal';
+import { memberName, userTimeOf } from '@quorate/replica/internal';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
-import { userTimeOf } from '@quorate/replica/internal';
 import { callSamples } from './call-samples.ts';
 import { engineSamples } from './engine/engine-samples.ts';
 import { gauge } from './gauge.ts';

@@ -1,7 +1,14 @@
-import { argumentError, checkCallOptions, ConsensusError, describeValue } from '@quorate/interface';
+import { argumentError, ConsensusError } from '@quorate/interface';
+import {
+  callOptionNames,
+  checkCallOptions,
+  checkOptionNames,
+  describeValue,
+  scaledWaitMs,
+  splitCode,
+} from '@quorate/interface/internal';
 import type { Failure, Host } from '@quorate/interface';
-import { callOptionNames, checkOptionNames, scaledWaitMs, splitCode } from '@quorate/interface/internal';
-import { toPromise } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions, MemberContact, PeerStatus, Replica, ReplicaHooks, SnapshotInfo } from '@quorate/replica';
 import { orThrow } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';

@@ -1,4 +1,4 @@
-import { memberName } from '@quorate/replica';
+import { memberName } from '@quorate/replica/internal';
 import type { ReplicaStatus, SlowMember } from '@quorate/replica';
 import { prefixedGauge } from './gauge.ts';
 import type { MetricSample } from './metrics.ts';

@@ -1,9 +1,8 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import { checkOptionNames, scaledWaitMs, textOf } from '@quorate/interface/internal';
-import { toPromise } from '@quorate/replica';
+import { barrierRequest, toPromise } from '@quorate/replica/internal';
 import type { CallOptions, Replica } from '@quorate/replica';
-import { barrierRequest } from '@quorate/replica/internal';
 import { inOptionTerms } from './errors/option-terms.ts';
 
 const readyMs = 30_000;

@@ -6,12 +6,10 @@
 
 // For users.
 export { multiPaxos } from './multi-paxos.ts';
-export { defaultMultiPaxosOptions } from './options.ts';
 export type { MultiPaxosOptions } from './options.ts';
 
 // For implementers of codecs and tools.
 export type { Ballot } from './ballot.ts';
-export { describeMessage } from './messages.ts';
 export type {
   Accept,
   Accepted,

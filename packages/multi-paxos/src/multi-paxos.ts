@@ -120,7 +120,7 @@ import { onCatchUpTimeout } from './election/catch-up-timeout.ts';
  * messages, chooses slots in any order, and serves reads through the leader or from a quorum. It can elect a leader as long as
  * one member reaches a quorum, even if the others cannot reach each other.
  *
- * Omitted options come from {@link defaultMultiPaxosOptions}. Throws a `RangeError` (`E_USAGE`) that lists every invalid option.
+ * {@link MultiPaxosOptions} gives the defaults. Throws a `RangeError` (`E_USAGE`) that lists every invalid option.
  *
  * @example
  * ```ts

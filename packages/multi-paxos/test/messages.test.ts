@@ -1,7 +1,7 @@
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { encodeConfig, packPayloads, placeEntries } from '@quorate/interface';
 import { expect, test } from 'vitest';
-import { describeMessage } from '../src/index.ts';
+import { describeMessage } from '../src/messages.ts';
 import type { MultiPaxosMessage } from '../src/index.ts';
 import { validateMessage } from '../src/validation.ts';
 import { accept, ballot, heartbeat, metaOf, promise, vote } from './fixtures/lone.ts';

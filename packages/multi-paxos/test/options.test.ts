@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultMultiPaxosOptions, multiPaxos } from '../src/index.ts';
-import { quorumSizes, resolveMultiPaxosOptions } from '../src/options.ts';
+import { multiPaxos } from '../src/index.ts';
+import { defaultMultiPaxosOptions, quorumSizes, resolveMultiPaxosOptions } from '../src/options.ts';
 import { Lone } from './fixtures/lone.ts';
 
 test('fills in the defaults', () => {

@@ -6,7 +6,7 @@
 
 export { majorityOf } from './majority.ts';
 export { quorumIndex } from './quorum-index.ts';
-export { alwaysIntersect, isQuorum, isVoter, majorities, quorumsOfSize, votersOf } from './quorum-system.ts';
+export { alwaysIntersect, isQuorum, isVoter, majorities, quorumsOfSize } from './quorum-system.ts';
 export type { QuorumHalf, QuorumSystem } from './quorum-system.ts';
 export { createTally } from './tally.ts';
 export type { Tally, TallyResult } from './tally.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isQuorum, majorities, quorumIndex, quorumsOfSize, votersOf } from '../src/index.ts';
+import { isQuorum, majorities, quorumIndex, quorumsOfSize } from '../src/index.ts';
 import { naiveMajorityIndex } from './naive-quorum.ts';
 
 const voterSet = fc.uniqueArray(fc.integer({ min: 1, max: 40 }), { maxLength: 40 });
@@ -66,7 +66,6 @@ describe('quorum index', () => {
     const asked: number[] = [];
     quorumIndex(majorities([3, 1, 2], [2, 4]), (voter) => asked.push(voter));
     expect(asked).toEqual([3, 1, 2, 2, 4]);
-    expect(votersOf(majorities([3, 1, 2], [2, 4]))).toEqual([1, 2, 3, 4]);
   });
 
   test('is 0 without voters, or if no quorum is possible', () => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { alwaysIntersect, isQuorum, isVoter, majorities, majorityOf, quorumsOfSize, votersOf } from '../src/index.ts';
+import { alwaysIntersect, isQuorum, isVoter, majorities, majorityOf, quorumsOfSize } from '../src/index.ts';
 import { isMajorityOf, subsetsOf } from './naive-quorum.ts';
 
 const voterSet = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 7 });
@@ -63,9 +63,8 @@ describe('joint configuration', () => {
     );
   });
 
-  test('names every voter once, in order', () => {
+  test('knows the voters of both halves', () => {
     const system = majorities([5, 3, 1], [3, 2]);
-    expect(votersOf(system)).toEqual([1, 2, 3, 5]);
     expect([1, 2, 3, 4, 5].filter((member) => isVoter(system, member))).toEqual([1, 2, 3, 5]);
   });
 });

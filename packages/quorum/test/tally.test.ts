@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createTally, isQuorum, majorities, quorumsOfSize, votersOf } from '../src/index.ts';
+import { createTally, isQuorum, majorities, quorumsOfSize } from '../src/index.ts';
 import { subsetsOf } from './naive-quorum.ts';
 
 const voterSet = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { minLength: 1, maxLength: 5 });
@@ -73,7 +73,7 @@ describe('tally', () => {
         const system = quorumsOfSize(voters, size);
         const tally = createTally(system);
         for (const [voter, yes] of answers) tally.record(voter, yes);
-        const open = votersOf(system).filter((voter) => !tally.yes.has(voter) && !tally.no.has(voter));
+        const open = voters.filter((voter) => !tally.yes.has(voter) && !tally.no.has(voter));
         const endings = subsetsOf(open).map((more) => isQuorum(system, (voter) => tally.yes.has(voter) || more.includes(voter)));
         const naive = endings.every(Boolean) ? 'won' : endings.some(Boolean) ? 'pending' : 'lost';
         expect(tally.result()).toBe(naive);

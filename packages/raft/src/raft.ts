@@ -110,7 +110,7 @@ import { maybeAbortTransfer, maybeSendTimeoutNow, onTransfer } from './election/
  * serves reads with ReadIndex. It can elect a leader as long as one member with an up-to-date log reaches a quorum, even if the
  * others cannot reach each other.
  *
- * Omitted options come from {@link defaultRaftOptions}. Throws a `RangeError` (`E_USAGE`) that lists every invalid option.
+ * {@link RaftOptions} gives the defaults. Throws a `RangeError` (`E_USAGE`) that lists every invalid option.
  *
  * @example
  * ```ts

@@ -1,8 +1,8 @@
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { encodeConfig, noops } from '@quorate/interface';
 import type { EntryBatch } from '@quorate/interface';
 import { expect, test } from 'vitest';
-import { describeMessage } from '../src/index.ts';
+import { describeMessage } from '../src/messages.ts';
 import type { RaftMessage } from '../src/index.ts';
 import { validateMessage } from '../src/validation.ts';
 import { append, entry, metaOf, noop } from './fixtures/lone.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultRaftOptions, raft } from '../src/index.ts';
-import { resolveRaftOptions } from '../src/options.ts';
+import { raft } from '../src/index.ts';
+import { defaultRaftOptions, resolveRaftOptions } from '../src/options.ts';
 import { heartbeat, Lone } from './fixtures/lone.ts';
 
 test('fills in the defaults', () => {

@@ -1,4 +1,4 @@
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { logOf, must } from '@quorate/core-testing';
 import { encodeConfig, packPayloads, placeEntries } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';

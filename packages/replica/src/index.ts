@@ -37,18 +37,10 @@ export type {
 
 // For implementers of servers and tools.
 export type { PollHandler, ReplicaHooks, ReplicaObserver } from './replica-hooks.ts';
-export { decodeMemberFrame } from './peers/decode-frame.ts';
 export type { MemberFrame } from './peers/decode-frame.ts';
 export { shareResources } from './sharing/shared-resources.ts';
 export type { SharedLimits, SharedResources } from './sharing/shared-resources.ts';
-export { createQuota } from './sharing/quota.ts';
 export type { Quota } from './sharing/quota.ts';
-export { toPromise } from './replica-facade.ts';
-export { memberName } from './membership/member-name.ts';
-export { versionedDiskId } from './versions/disk-version.ts';
-export { firstSnapshot } from './snapshots/first-snapshot.ts';
-export { initialSnapshotMark } from './backup/initial-snapshot-mark.ts';
-export type { InitialSnapshotMark } from './backup/initial-snapshot-mark.ts';
 export { forceStorage } from './backup/force-storage.ts';
 export type { ForceOptions } from './backup/force-storage.ts';
 export type { StampedRecovery } from './backup/recovery-entries.ts';

@@ -1,6 +1,14 @@
-import { argumentError, checkBytes, checkCallback, checkMilliseconds, describeValue, invariant } from '@quorate/interface';
+import { argumentError, invariant } from '@quorate/interface';
+import {
+  checkBytes,
+  checkCallback,
+  checkMilliseconds,
+  checkOptionNames,
+  describeValue,
+  executeOptionNames,
+  readOptionNames,
+} from '@quorate/interface/internal';
 import type { Failure, MemberId } from '@quorate/interface';
-import { checkOptionNames, executeOptionNames, readOptionNames } from '@quorate/interface/internal';
 import { assemble, type MemberParts } from './assemble.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { envelopeKinds } from './apply/envelope.ts';

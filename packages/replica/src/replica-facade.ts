@@ -1,4 +1,5 @@
-import { checkCallOptions, ConsensusError } from '@quorate/interface';
+import { ConsensusError } from '@quorate/interface';
+import { checkCallOptions } from '@quorate/interface/internal';
 import type { ReadChoice } from '@quorate/interface';
 import { whenAborted } from './abort-listeners.ts';
 import type { CancelSignal } from './abort-listeners.ts';

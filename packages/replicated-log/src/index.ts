@@ -15,17 +15,7 @@ export {
   malformedCounts,
   malformedSnapshot,
 } from './log/entry-checks.ts';
-export {
-  appendBatch,
-  appendEpochs,
-  compactLog,
-  createLog,
-  epochAt,
-  matchesLog,
-  resetLog,
-  startAt,
-  truncateLog,
-} from './log/entry-log.ts';
+export { createLog, epochAt, matchesLog, resetLog, startAt } from './log/entry-log.ts';
 export type { EntryLog, EpochStart } from './log/entry-log.ts';
 export { cacheBudget } from './log/cache-budget.ts';
 export { cachedBatch, cachedRun, collectEntries, evictPayloads, firstCached, offsetAfter, tailStart } from './log/log-cache.ts';
@@ -52,7 +42,7 @@ export { createNextBatch, takeBatch, writeEntries } from './log/next-batch.ts';
 export type { NextBatch } from './log/next-batch.ts';
 export { createOutbox, gateOfThisTurn, noEntries, queueSend, reportAppended, reportChosen } from './outbox.ts';
 export type { Outbox, PendingSend } from './outbox.ts';
-export { hasForwards, readDeadline, takeAnswered, takeForwarded, takeRequests } from './reads/read-forwards.ts';
+export { hasForwards, readDeadline, takeRequests } from './reads/read-forwards.ts';
 export type { Forwarded, ForwardTimes, ReadForwards } from './reads/read-forwards.ts';
 export { beginReadRound, queueForwarded, takeConfirmed, takeUnconfirmed } from './reads/read-rounds.ts';
 export type { ReadRound, ReadRounds, WaitingRead } from './reads/read-rounds.ts';

@@ -14,7 +14,7 @@ export type { MemberOptions, StateDefinition, StateMemberOptions, WithParts } fr
 export type { Parts } from './parts/parts.ts';
 export { defineState, versionOf } from '@quorate/member';
 export type { ExecuteOptions, Leadership, LeaderTask, LoggedEvent, Output, StopSignalOptions } from '@quorate/member';
-export type { CommandOf, EventOf, Handlers, Queries, QueryStamp, Stamp } from '@quorate/member';
+export type { CommandOf, EventOf, Queries, QueryStamp, Stamp } from '@quorate/member';
 export type { MemberContact, PeerStatus, SnapshotInfo } from '@quorate/member';
 export { tuneHeap } from './embed/tune-heap.ts';
 export { connect } from './embed/connect.ts';

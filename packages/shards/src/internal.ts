@@ -19,3 +19,7 @@ export { RecordStore } from './engine/record-store.ts';
 export { sortedMap, type SortedMap } from './partition/sorted-map.ts';
 export { NodeEngine } from './engine/node-engine.ts';
 export { engineRule } from './engine/record-engine.ts';
+export { resolveShardNodeOptions, startShardNode } from './api/open-node.ts';
+export { PartitionMachine } from './partition/partition-machine.ts';
+export type { RecordFunction } from './partition/record-function.ts';
+export { type Shards, startShards } from './start-shards.ts';

@@ -1,6 +1,5 @@
-import { createMetrics } from '@quorate/member/assembly';
-import type { MetricSample } from '@quorate/member/assembly';
-import { prefixedGauge } from '@quorate/member/internal';
+import { createMetrics, prefixedGauge } from '@quorate/member/internal';
+import type { MetricSample } from '@quorate/member/internal';
 import type { NodeEngine } from './engine/node-engine.ts';
 import type { PartitionState } from './partition/partition-state.ts';
 import { noQuota } from './shard-options.ts';

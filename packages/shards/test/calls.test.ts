@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { raft } from '../../raft/src/index.ts';
 import { isRefused } from '../src/index.ts';
-import { resolveShardNodeOptions } from '../src/assembly.ts';
+import { resolveShardNodeOptions } from '../src/api/open-node.ts';
 import { account, all, keyAt, scripted, startBank } from './support/cluster.ts';
 
 const bytes = (...values: number[]) => Uint8Array.from(values);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { TestCluster } from '../../../tests/support/node-cluster.ts';
-import { resolveShardNodeOptions, startShardNode } from '../src/assembly.ts';
+import { resolveShardNodeOptions, startShardNode } from '../src/api/open-node.ts';
 import { isSettled, keyAt, protocols, scripted, startBank, startCluster, states } from './support/cluster.ts';
 
 const small = 400_000;

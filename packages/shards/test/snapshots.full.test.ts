@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { resolveShardNodeOptions, startShardNode } from '../src/assembly.ts';
+import { resolveShardNodeOptions, startShardNode } from '../src/api/open-node.ts';
 import { TestCluster } from '../../../tests/support/node-cluster.ts';
 import { account, all, keyAt, protocols, scripted, startBank } from './support/cluster.ts';
 import { metric, startTransfers, totalOf } from './support/transfers.ts';

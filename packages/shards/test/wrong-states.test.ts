@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { TestCluster } from '../../../tests/support/node-cluster.ts';
-import { resolveShardNodeOptions, startShardNode } from '../src/assembly.ts';
+import { resolveShardNodeOptions, startShardNode } from '../src/api/open-node.ts';
 import { account, keyAt, protocols } from './support/cluster.ts';
 import { ModelDisk, TestStore } from './support/disk-partition.ts';
 import { bytesIn, put, restored, TestPartition } from './support/machine.ts';

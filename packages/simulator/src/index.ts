@@ -7,7 +7,7 @@
 // Running a plan and reading its result.
 export { simulate, simulateFaultPhase } from './simulation.ts';
 export type { SimulationContext, SimulationResult, SimulationSetup, Workload } from './simulation.ts';
-export { drawPlan, referencePlan } from './plan/draw-plan.ts';
+export { drawPlan } from './plan/draw-plan.ts';
 export type { PlanChoice } from './plan/draw-plan.ts';
 export type { DiskPlan, EnginesPlan, NodeAction, NodesPlan, Plan, PlannedCall, WorkloadPlan } from './plan/plan.ts';
 export { faultKinds } from './plan/action.ts';
@@ -17,17 +17,14 @@ export { invariantDescriptions } from './invariants/descriptions.ts';
 export type { InvariantName } from './invariants/descriptions.ts';
 
 // Writing assemblies, workloads, invariants and injected bugs.
-export { clientUrl, peerUrl } from './cluster/assembly.ts';
 export type { Assembly, AssemblyContext, MemberParts, NodeParts, BugInjectors } from './cluster/assembly.ts';
-export { drawKinds, createRandomSource } from './random-source.ts';
+export { createRandomSource } from './random-source.ts';
 export type { RandomSource } from './random-source.ts';
 export { Ledger } from './recording/ledger.ts';
 export type { ConfigHistory } from './recording/config-history.ts';
-export { skipStaleMembers } from './recording/skip-stale-members.ts';
 export type { CommittedEntry, MemberRecord } from './recording/ledger.ts';
 export type { Observer, ProcessEnd } from './recording/observer.ts';
 export type { MessageWatcher, SentMessage } from './recording/message-tap.ts';
-export { entryChecksum } from './recording/shadow-log.ts';
 export type { ShadowLog } from './recording/shadow-log.ts';
 export type { SimCluster } from './cluster/sim-cluster.ts';
 export type { SimMember } from './cluster/sim-member.ts';
@@ -38,7 +35,6 @@ export type { WholeRead } from './load/large-reads.ts';
 export type { LoadCommand } from './load/overload.ts';
 export type { BandwidthLimit, NetworkCounters, NetworkFaults } from './network/network-faults.ts';
 export type { Distances } from './network/sim-network.ts';
-export { logarithm } from './portable-math.ts';
 export type { EventLoopModel, SimProcess } from './process.ts';
 export { VirtualTime } from './scheduler.ts';
 export type { Scheduled, Scheduler } from './scheduler.ts';

@@ -1,6 +1,6 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
 export { nextInstant, TimeDriver } from './awaiting/time-driver.ts';
-export { nodeUrl, VirtualNodes } from './awaiting/virtual-nodes.ts';
+export { VirtualNodes } from './awaiting/virtual-nodes.ts';
 export type { NetworkOptions } from './awaiting/virtual-nodes.ts';
 export { noDiskCounts } from './disk/disk-events.ts';
 export { createMachinesWithVolumes } from './machines.ts';
@@ -14,3 +14,9 @@ export { isUndisturbed } from './load/undisturbed.ts';
 export { withRoomForLoad } from './plan/with-load.ts';
 export { slowMemberRoomMs } from './plan/with-slow-member.ts';
 export { throttlePeriodMs } from './faults/slow-member.ts';
+export { clientUrl, peerUrl } from './cluster/assembly.ts';
+export { referencePlan } from './plan/draw-plan.ts';
+export { logarithm } from './portable-math.ts';
+export { drawKinds } from './random-source.ts';
+export { entryChecksum } from './recording/shadow-log.ts';
+export { skipStaleMembers } from './recording/skip-stale-members.ts';

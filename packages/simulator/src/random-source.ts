@@ -1,5 +1,5 @@
 /**
- * A deterministic source of random numbers. Each number is a hash of the seed, a kind (see `drawKinds`) and up to three keys,
+ * A deterministic source of random numbers. Each number is a hash of the seed, a kind of use and up to three keys,
  * such as a link and a frame number. It does not depend on how many numbers were drawn before, so one additional message does not
  * change the delays and losses of all other messages.
  */
@@ -15,7 +15,7 @@ export interface RandomSource {
  *
  * @example
  * ```ts
- * const next = createRandomSource(42).stream(drawKinds.workload);
+ * const next = createRandomSource(42).stream(1);
  * console.log(next(), next()); // The same two numbers in every run.
  * ```
  */

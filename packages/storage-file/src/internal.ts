@@ -2,3 +2,4 @@
 export { removeTemporary, retryWhileHeld } from './node/held-files.ts';
 export { ignoreFile } from './identity/make-directory.ts';
 export { absolutePath, workingDirectory } from './node/absolute-path.ts';
+export { overlayDisk } from './node/overlay-disk.ts';

@@ -1,4 +1,4 @@
-import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
+import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/internal';
 import { crc32, isFailure } from '@quorate/interface';
 import type { Failure, Identity, SnapshotWriter, Storage } from '@quorate/interface';
 import { windowsDisk } from '@quorate/simulator/internal';

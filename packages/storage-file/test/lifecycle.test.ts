@@ -4,7 +4,7 @@ import type { Failure, Identity, Recovered, Storage } from '@quorate/interface';
 import { parseChecked } from '../src/format/checked-json.ts';
 import { fileStorage } from '../src/index.ts';
 import { readFile } from '../src/io/whole-file.ts';
-import { sampleEntries as entries, sampleIdentity as expected } from '@quorate/conformance/storage';
+import { sampleEntries as entries, sampleIdentity as expected } from '@quorate/conformance/internal';
 import { SimDisk, seeded } from './fixtures/sim-disk.ts';
 import { openNow, simJournal } from './fixtures/subject.ts';
 

@@ -7,7 +7,7 @@ import { lacks } from '../../../tests/support/posix.ts';
 import { isFailure } from '@quorate/interface';
 import type { Disk, ExpectedIdentity, Failure, Identity, Journal, Recovered, Storage } from '@quorate/interface';
 import { fileStorage, nodeDisk } from '../src/index.ts';
-import { sampleEntries as entries, sampleIdentity as expected } from '@quorate/conformance/storage';
+import { sampleEntries as entries, sampleIdentity as expected } from '@quorate/conformance/internal';
 import { nodeHost as host } from './fixtures/node-host.ts';
 
 // These tests use the real disk of this machine.

@@ -5,7 +5,7 @@
  */
 
 // For users.
-export { defaultMemoryStorageOptions, memoryStorage } from './memory-storage.ts';
+export { memoryStorage } from './memory-storage.ts';
 export { memorySharedStorage } from './memory-shared-storage.ts';
 export type { MemoryStorageOptions } from './memory-storage.ts';
 

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { sampleEntries, sampleIdentity, sampleMeta, textsOf } from '@quorate/conformance/storage';
+import { sampleEntries, sampleIdentity, sampleMeta, textsOf } from '@quorate/conformance/internal';
 import { crc32 } from '@quorate/interface';
 import type { Failure, Identity, Recovered, SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
 import { memoryMedium, memorySharedStorage, memoryStorage } from '../src/index.ts';

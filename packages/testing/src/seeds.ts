@@ -4,16 +4,10 @@
  * @packageDocumentation
  */
 
-// Assembling a simulated cluster.
-export { builtInProtocols, multiPaxosOptions, planOf } from './fuzz/simulation/protocols.ts';
+// The protocol and the service of a simulated cluster.
 export type { SimulatedProtocol } from './fuzz/simulation/protocols.ts';
-export { assembly, simulationSetup } from './fuzz/simulation/setup.ts';
 export type { SimulatedService } from './fuzz/simulation/setup.ts';
 
 // Shrinking a failure.
 export { shrinkPlan } from './fuzz/shrink/shrink-plan.ts';
 export type { ShrinkOptions, ShrinkResult, ShrinkStep } from './fuzz/shrink/shrink-plan.ts';
-
-// Running single seeds for the options of `fuzz`.
-export { Fuzzer } from './fuzz/fuzzer.ts';
-export type { FuzzedRun } from './fuzz/fuzzer.ts';

@@ -5,14 +5,12 @@
  */
 
 // For users.
-export { defaultTcpOptions, tcpTransport } from './tcp-transport.ts';
+export { tcpTransport } from './tcp-transport.ts';
 export type { TcpOptions, TcpTransport } from './tcp-transport.ts';
 export { tlsFetch } from './tls/tls-fetch.ts';
 export type { TlsOptions } from './tls/tls-options.ts';
 
 // For implementers of transports over other byte streams, and of other listeners with TLS.
-export { createFrameDecoder } from './frame-decoder.ts';
-export type { FrameDecoder, FrameSink } from './frame-decoder.ts';
 export { acceptTls } from './tls/accept-tls.ts';
 export type { AcceptTlsOptions } from './tls/accept-tls.ts';
 export { Certificates } from './tls/certificates.ts';

@@ -7,5 +7,5 @@
 
 // For users.
 export type { CurveOptions } from './sockets/curve-keys.ts';
-export { defaultZeromqOptions, zeromqTransport } from './zeromq-transport.ts';
+export { zeromqTransport } from './zeromq-transport.ts';
 export type { ZeromqOptions, ZeromqTransport } from './zeromq-transport.ts';

@@ -5,12 +5,10 @@
  */
 
 // For users.
-export { defaultZabOptions } from './options.ts';
 export type { ZabOptions } from './options.ts';
 export { zab } from './zab.ts';
 
 // For implementers of codecs and tools.
-export { describeMessage, serverStates } from './messages.ts';
 export type {
   Ack,
   AckEpoch,
@@ -26,7 +24,6 @@ export type {
   Ping,
   Pong,
   Propose,
-  ServerState,
   Snap,
   Stored,
   Sync,

@@ -111,7 +111,7 @@ import { encodeEpochStarts, encodeHardState } from './zxid.ts';
  * order, and serves reads with a SYNC that a quorum confirms. An election is only guaranteed to finish if the members of some
  * majority can all reach each other.
  *
- * Omitted options come from {@link defaultZabOptions}. Throws a `RangeError` (`E_USAGE`) that lists every invalid option.
+ * {@link ZabOptions} gives the defaults. Throws a `RangeError` (`E_USAGE`) that lists every invalid option.
  *
  * @example
  * ```ts

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defaultZabOptions, zab } from '../src/index.ts';
-import { resolveZabOptions } from '../src/options.ts';
+import { zab } from '../src/index.ts';
+import { defaultZabOptions, resolveZabOptions } from '../src/options.ts';
 
 test('names every bad option at once', () => {
   const bad = { electionTimeoutMs: Number.NaN, heartbeatMs: 0, counterLimit: 2 ** 32, speed: 1 };

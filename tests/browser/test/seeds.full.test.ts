@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { crc32 } from 'node:zlib';
-import { planOf, protocolNamed, protocolNames, runSeed } from '@quorate/sim/seed';
+import { planOf, protocolNamed, protocolNames, runSeed } from '@quorate/sim/internal';
 import type { Page } from 'playwright-core';
 import { build, type Rolldown } from 'vite';
 import { beforeAll, describe, expect, test } from 'vitest';

@@ -10,18 +10,14 @@ const homonyms = {
   'codec-protobuf/etcd': 'Member',
   'codec-protobuf/lock': 'Proclaim',
   groups: 'Group',
-  'health/agent': 'Member submit',
   interface: 'Host RuntimeMessage at invariant',
   linearizability: 'Recorder',
   member: 'Member MemberOptions',
-  'member/assembly': 'forceNewCluster rememberGenesis setMark',
   'replicated-log': 'isDiskStalled send',
   server: 'Group Member ServiceDefinition loadTransport peerProgress statusPageFiles',
-  'server/service': 'Parts certificateUser peerProgress',
+  'server/service': 'Parts',
   shards: 'Range',
-  'sim/seed': 'runSeed',
-  simulator: 'FaultKind Workload clientUrl',
-  'testing/seeds': 'assembly',
+  simulator: 'FaultKind Workload',
 };
 /** An example with one of these needs a file, a server, a default port or much time. */
 const cannotRun = /declare |storage\.example|runService\(\w+\(\)\)|result\.json|quorate-bench\.mjs|compareSimulated/u;

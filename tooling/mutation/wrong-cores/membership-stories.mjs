@@ -1,5 +1,5 @@
 // The stories in which the voters change. `stories.mjs` says what a story is.
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { Scene } from './scene.mjs';
 
 export const membershipStories = {

@@ -1,5 +1,6 @@
-import { flagValues, parseSubcommand } from '@quorate/server/service';
-import type { FlagValue, Subcommand } from '@quorate/server/service';
+import { flagValues, parseSubcommand } from '@quorate/server/internal';
+import type { FlagValue } from '@quorate/server/service';
+import type { Subcommand } from '@quorate/server/internal';
 import { mergeSubcommand, runSubcommand } from '../remote/remote-flags.ts';
 import { sweepProblems } from '../studies/distance/distance-flags.ts';
 import { virtualStudies } from '../studies/virtual/studies.ts';

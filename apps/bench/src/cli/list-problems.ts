@@ -1,4 +1,4 @@
-import { nearest } from '@quorate/server/service';
+import { nearest } from '@quorate/server/internal';
 import type { FlagDefinition, FlagValue } from '@quorate/server/service';
 
 /** Checks the words of a list flag against its choices. */

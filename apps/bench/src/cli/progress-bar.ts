@@ -1,4 +1,4 @@
-import { ProgressDisplay } from '@quorate/server/service';
+import { ProgressDisplay } from '@quorate/server/internal';
 import type { Progress } from '../measure/progress.ts';
 import type { CommandIo } from './command-io.ts';
 

@@ -1,4 +1,4 @@
-import { readJsonFile } from '@quorate/server/service';
+import { readJsonFile } from '@quorate/server/internal';
 import type { FlagValue } from '@quorate/server/service';
 import type { ReportSource, SavedResult } from '../report/report-source.ts';
 import { resultFormat } from '../report/result/bench-result.ts';

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { writableFolderAdvice } from '@quorate/server/internal';
 import { CommandError } from '@quorate/server/service';
 import type { FlagValue } from '@quorate/server/service';
-import { writableFolderAdvice } from '@quorate/server/internal';
 import type { CommandIo } from '../cli/command-io.ts';
 import { filesExit, interruptedExit, unavailableExit } from '../cli/exit-codes.ts';
 import { unwritableFiles } from '../cli/run-command.ts';

@@ -1,6 +1,7 @@
-import { connectionFlags, readEndpoint } from '@quorate/server/internal';
-import { CommandError, readSourceAccess } from '@quorate/server/service';
-import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
+import { connectionFlags, readEndpoint, readSourceAccess } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
+import type { FlagDefinition, FlagValue } from '@quorate/server/service';
+import type { Subcommand } from '@quorate/server/internal';
 import { isNative, reasonOf } from './remote-load.ts';
 import type { ClusterAccess } from './remote-load.ts';
 

@@ -1,4 +1,4 @@
-import type { SourceAccess } from '@quorate/server/service';
+import type { SourceAccess } from '@quorate/server/internal';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { Operation } from '../measure/workload/workload.ts';
 

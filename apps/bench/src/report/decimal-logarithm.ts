@@ -1,4 +1,4 @@
-import { logarithm } from '@quorate/simulator';
+import { logarithm } from '@quorate/simulator/internal';
 
 /** Returns the base-10 logarithm of a positive number. Unlike `Math.log10`, it gives the same bits in every JavaScript engine. */
 export function decimalLogarithm(value: number): number {

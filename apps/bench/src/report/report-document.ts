@@ -47,7 +47,7 @@ import { matrixDocument } from './matrix/matrix-document.ts';
 
 /**
  * Builds a report from results: the summary first, then the details, then the caveats. The same source always gives the same
- * document. Render it with {@link htmlReport}, {@link markdownReport} or {@link terminalReport}.
+ * document. Render it with {@link htmlReport}.
  *
  * @example
  * ```ts

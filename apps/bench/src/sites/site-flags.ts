@@ -1,4 +1,4 @@
-import { nearest } from '@quorate/server/service';
+import { nearest } from '@quorate/server/internal';
 import { usageExit } from '../cli/exit-codes.ts';
 import { Refusal } from '../studies/virtual/study.ts';
 import { sitePosition } from './sites.ts';

@@ -1,7 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { describeSystems } from '../../src/config/describe-config.ts';
-import { htmlReport, markdownReport, reportDocument, terminalReport } from '../../src/index.ts';
+import { htmlReport, reportDocument } from '../../src/index.ts';
+import { markdownReport } from '../../src/report/markdown.ts';
+import { terminalReport } from '../../src/report/terminal.ts';
 import { CallTally, mergeCalls } from '../../src/measure/load/call-tally.ts';
 import { simulateSystem } from '../../src/studies/configured/simulate-system.ts';
 import type { SystemCost } from '../../src/studies/configured/simulate-system.ts';

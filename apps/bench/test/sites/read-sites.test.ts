@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { flagValues, parseFlags } from '@quorate/server/service';
+import { flagValues, parseFlags } from '@quorate/server/internal';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readSites } from '../../src/sites/read-sites.ts';
 import type { Sites } from '../../src/sites/sites.ts';

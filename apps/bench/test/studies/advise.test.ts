@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { flagValues, parseFlags } from '@quorate/server/service';
+import { flagValues, parseFlags } from '@quorate/server/internal';
 import { describe, expect, test } from 'vitest';
 import { describeSystems } from '../../src/config/describe-config.ts';
 import type { SystemDescription } from '../../src/config/describe-config.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
+import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/internal';
 import { crc32 } from '@quorate/interface';
 import type { Failure, SnapshotWriter } from '@quorate/interface';
 import Sqlite from 'better-sqlite3';

@@ -1,5 +1,6 @@
 import { createServer, type Socket } from 'node:net';
-import { DelayedRejections, descriptorCounts, openListenerPorts, type ServiceListener } from '@quorate/server/service';
+import { openListenerPorts, type ServiceListener } from '@quorate/server/service';
+import { DelayedRejections, descriptorCounts } from '@quorate/server/internal';
 import { encodeResp, type RespValue } from '../resp/encode.ts';
 import { urlsWith, type RunningMember } from '../running-member.ts';
 import { announcedEvent } from './announce.ts';

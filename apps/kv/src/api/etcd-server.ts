@@ -5,11 +5,11 @@ import type { TlsOptions } from '@quorate/server';
 import {
   httpRequestFilter,
   openListenerPorts,
-  processMemory,
   type HttpRequestFilterOptions,
   type Metrics,
   type ServiceListener,
 } from '@quorate/server/service';
+import { processMemory } from '@quorate/server/internal';
 import { GrpcServer, type Http2ServerName } from '../grpc/grpc-server.ts';
 import { openHttp2 } from '../grpc/node-http2/connection-start.ts';
 import { Gateway } from '../http/gateway/gateway.ts';

@@ -1,7 +1,7 @@
 import type { TxnRequest } from '@quorate/codec-protobuf/etcd';
 import type { ConsensusError, Consistency } from '@quorate/interface';
 import type { AnswerStream, Done } from '@quorate/replica';
-import { processMemory } from '@quorate/server/service';
+import { processMemory } from '@quorate/server/internal';
 import { HeaderWriter } from '../grpc/grpc-frame.ts';
 import type { RpcCall, RpcServer, RpcStream } from '../grpc/rpc-server.ts';
 import { Code, rpcStatus, statusOf, type RpcStatus } from '../grpc/rpc-status.ts';

@@ -1,5 +1,5 @@
 import type { StateMachine } from '@quorate/interface';
-import { snapshotChunks } from '@quorate/server/service';
+import { snapshotChunks } from '@quorate/server/internal';
 import type {
   BackupDefinition,
   BackupFacts,

@@ -1,6 +1,5 @@
-import { runProgram } from '@quorate/server/service';
+import { protocolCommand, runProgram } from '@quorate/server/internal';
 import type { OfflineCommand } from '@quorate/server/service';
-import { protocolCommand } from '@quorate/server/internal';
 import { kvService } from '../kv-service.ts';
 import { downloadFlags, migrateFlags } from './command-flags.ts';
 

@@ -1,5 +1,11 @@
-import { readRestoreMember } from '@quorate/server/internal';
-import { encodeBackup, listenForCutOver, readCommandFlags, restoreService, withNewFile } from '@quorate/server/service';
+import {
+  encodeBackup,
+  listenForCutOver,
+  readCommandFlags,
+  readRestoreMember,
+  restoreService,
+  withNewFile,
+} from '@quorate/server/internal';
 import { storeFormat, storeInfo } from '../backup/backup-format.ts';
 import { usersWithoutPassword } from '../backup/content.ts';
 import { copySource } from '../backup/migrate/copy-source.ts';

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Http2Connection } from '@quorate/http2-server';
-import { certificateUser } from '@quorate/server/service';
+import { certificateUser } from '@quorate/server/internal';
 
 /** The gRPC server's state for one client connection. */
 export class Connection {

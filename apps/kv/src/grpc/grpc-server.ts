@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import { http2Server, type Http2Connection, type RequestHead, type RequestListener } from '@quorate/http2-server';
 import type { Host } from '@quorate/interface';
-import { DelayedRejections } from '@quorate/server/service';
+import { DelayedRejections } from '@quorate/server/internal';
 import { forbiddenOrigin } from '../api/etcd-errors.ts';
 import { callHead } from './call-head.ts';
 import { Connection } from './connection.ts';

@@ -1,8 +1,9 @@
 import { emptyBytes } from '@quorate/codec-protobuf/etcd';
 import type { Config, MemberId } from '@quorate/interface';
-import { memberName } from '@quorate/replica';
+import { memberName } from '@quorate/replica/internal';
 import type { ReplicaStatus } from '@quorate/replica';
-import { clusterStatus, protocolState } from '@quorate/server/service';
+import { clusterStatus } from '@quorate/server/service';
+import { protocolState } from '@quorate/server/internal';
 import type { Health } from '@quorate/server/service';
 import type { MemberContext } from '../api/context.ts';
 import type { WatchScheduler } from '../api/watch/watch-scheduler.ts';

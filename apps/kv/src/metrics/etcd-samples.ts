@@ -1,8 +1,7 @@
 import { AlarmType, emptyBytes } from '@quorate/codec-protobuf/etcd';
 import type { ReplicaStatus } from '@quorate/replica';
 import { entriesBetween } from '@quorate/replica/internal';
-import { gauge } from '@quorate/server/internal';
-import { descriptorCounts } from '@quorate/server/service';
+import { descriptorCounts, gauge } from '@quorate/server/internal';
 import type { MetricSample } from '@quorate/server/service';
 import type { MemberContext } from '../api/context.ts';
 import type { RenewalBatcher } from '../api/lease/renewal-batcher.ts';

@@ -10,11 +10,9 @@ export type { KvStateMachine } from './kv-state-machine.ts';
 export type { KvEvent } from './mvcc/version.ts';
 
 // To build your own server in front of the store.
-export { memberAttributesCommand } from './operations/member-attributes.ts';
-export { renewCommand } from './leases/lease-commands.ts';
 export { Method, withMethod } from './method.ts';
 export type { MemberAttributes } from './mvcc/mvcc-store.ts';
-export { replyHeadBytes, replyRevision, replyStatus } from './encoding/reply.ts';
+export { replyRevision, replyStatus } from './encoding/reply.ts';
 export { Status } from './status.ts';
 export { WatchHub } from './watch/watch-hub.ts';
 export type { WatchHubOptions } from './watch/watch-hub.ts';

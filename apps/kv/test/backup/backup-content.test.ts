@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { encodeBackup, runService, snapshotChunks } from '@quorate/server/service';
+import { runService } from '@quorate/server/service';
+import { encodeBackup, snapshotChunks } from '@quorate/server/internal';
 import { expect, onTestFinished, test } from 'vitest';
 import { storeFormat, storeInfo } from '../../src/backup/backup-format.ts';
 import { migrate } from '../../src/cli/migrate.ts';
@@ -9,7 +10,8 @@ import { bumpRevisions } from '../../src/backup/content.ts';
 import { readContent } from '../../src/backup/read-content.ts';
 import { writeContent } from '../../src/backup/write-content.ts';
 import { kvService } from '../../src/kv-service.ts';
-import { kvStateMachine, memberAttributesCommand } from '../../src/store/index.ts';
+import { kvStateMachine } from '../../src/store/index.ts';
+import { memberAttributesCommand } from '../../src/store/operations/member-attributes.ts';
 import { realMember } from '../fixtures/real-member.ts';
 
 function fileWith(bytes: Uint8Array): string {

@@ -1,8 +1,9 @@
 import { PutRequest } from '@quorate/codec-protobuf/etcd';
 import type { Stamp } from '@quorate/interface';
-import { snapshotChunks } from '@quorate/server/service';
+import { snapshotChunks } from '@quorate/server/internal';
 import { expect, test, vi } from 'vitest';
-import { kvStateMachine, memberAttributesCommand, Method, withMethod } from '../../src/store/index.ts';
+import { kvStateMachine, Method, withMethod } from '../../src/store/index.ts';
+import { memberAttributesCommand } from '../../src/store/operations/member-attributes.ts';
 import { realMember } from '../fixtures/real-member.ts';
 
 const wallMs = 1_800_000_000_000;

@@ -1,8 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readRestoreMember } from '@quorate/server/internal';
-import { firstStartFlags } from '@quorate/server/service';
+import { firstStartFlags, readRestoreMember } from '@quorate/server/internal';
 import { afterAll, describe, expect, test } from 'vitest';
 import { etcdFlags } from '../../src/cli/etcd-config/flag-table.ts';
 import { kvService } from '../../src/kv-service.ts';

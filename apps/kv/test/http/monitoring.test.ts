@@ -1,4 +1,4 @@
-import { createMetrics } from '@quorate/server/service';
+import { createMetrics } from '@quorate/server/internal';
 import { expect, test, vi } from 'vitest';
 import { jsonClient } from '../fixtures/json-client.ts';
 import { realMember, soon } from '../fixtures/real-member.ts';

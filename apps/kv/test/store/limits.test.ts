@@ -1,7 +1,8 @@
 import * as etcd from '@quorate/codec-protobuf/etcd';
 import { describe, expect, test } from 'vitest';
 import { memoryLimits } from '../../src/space/memory-limits.ts';
-import { Method, replyHeadBytes, replyStatus, Status } from '../../src/store/index.ts';
+import { Method, replyStatus, Status } from '../../src/store/index.ts';
+import { replyHeadBytes } from '../../src/store/encoding/reply.ts';
 import { storeLimits } from '../../src/store/limits.ts';
 import { bytes } from '../fixtures/kv-client.ts';
 import { StoreDriver } from '../fixtures/store-driver.ts';

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
-import { isCrossSiteRequest, httpErrorOf } from '@quorate/server/service';
+import { httpErrorOf } from '@quorate/server/service';
+import { isCrossSiteRequest } from '@quorate/server/internal';
 import { wrongPassword, type Authenticator } from '../access/authenticator.ts';
 import { peerIdentities } from '../access/peer-identities.ts';
 import { peerOf } from '../access/peer.ts';

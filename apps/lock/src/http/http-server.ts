@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { routeTable, type FoundPath } from '@quorate/server/internal';
-import { readBody, readJsonBody, type HttpError, type HttpListenerOptions, type HttpTarget } from '@quorate/server/service';
+import { type FoundPath, readJsonBody, routeTable } from '@quorate/server/internal';
+import { readBody, type HttpError, type HttpListenerOptions, type HttpTarget } from '@quorate/server/service';
 import { admit, serveAuthorized } from './authorize.ts';
 import { Call } from './call.ts';
 import { apiError } from './api-error.ts';

@@ -1,8 +1,8 @@
 import type { ConsensusError, Consistency, Host } from '@quorate/interface';
 import type { LockReply } from '@quorate/codec-protobuf/lock';
 import type { Done, Replica } from '@quorate/replica';
-import { probeRoutes } from '@quorate/server/internal';
-import { DelayedRejections, MemberRoutes, httpErrorOf, type HttpError } from '@quorate/server/service';
+import { DelayedRejections, probeRoutes } from '@quorate/server/internal';
+import { MemberRoutes, httpErrorOf, type HttpError } from '@quorate/server/service';
 import type { Health, Logger } from '@quorate/server/service';
 import type { Authenticator } from '../access/authenticator.ts';
 import { decodeLockReply, lockQueries } from '../machine/lock-commands.ts';

@@ -69,7 +69,7 @@ export interface LockMachineOptions {
 }
 
 /**
- * Creates the state machine for sessions, znodes and locks with fencing tokens. It emits `LockEvent`s and `TreeEvent`s, and never
+ * Creates the state machine for sessions, znodes and locks with fencing tokens. It emits their changes as events, and never
  * throws on a malformed command or query. This function throws a `RangeError` (`E_OPTIONS`) if `restoreMargin` is out of range.
  *
  * @example

@@ -1,6 +1,5 @@
-import { runProgram } from '@quorate/server/service';
+import { httpProtocolCommand, runProgram } from '@quorate/server/internal';
 import type { OfflineCommand } from '@quorate/server/service';
-import { httpProtocolCommand } from '@quorate/server/internal';
 import { lockService } from '../lock-service.ts';
 import { migrateFlags } from './migrate-flags.ts';
 import { lockAccess } from '../backup/backup-definition.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { at } from '@quorate/interface';
 import { CommandError } from '@quorate/server/service';
-import type { CutOver } from '@quorate/server/service';
+import type { CutOver } from '@quorate/server/internal';
 import { SourceConnection, UnsupportedOperation, SourceConnectionError } from './source-connection.ts';
 import type { SourceOptions } from './source-options.ts';
 import { TreeMirror } from './tree-mirror.ts';

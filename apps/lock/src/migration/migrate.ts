@@ -1,5 +1,4 @@
-import { readRestoreMember } from '@quorate/server/internal';
-import { listenForCutOver, readCommandFlags, restoreService, withNewFile } from '@quorate/server/service';
+import { listenForCutOver, readCommandFlags, readRestoreMember, restoreService, withNewFile } from '@quorate/server/internal';
 import { lockService } from '../lock-service.ts';
 import { migrationFileChunks } from './copy-file.ts';
 import { copySource } from './copy-source.ts';

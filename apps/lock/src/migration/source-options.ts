@@ -1,5 +1,7 @@
-import { CommandError, readSourceAccess } from '@quorate/server/service';
-import type { FlagValues, SourceAccess } from '@quorate/server/service';
+import { readSourceAccess } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
+import type { FlagValues } from '@quorate/server/service';
+import type { SourceAccess } from '@quorate/server/internal';
 import { isValidPath, specialPaths } from '../machine/znodes/znode-path.ts';
 import { Scope } from './scope.ts';
 

@@ -1,7 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { refuseProtection } from '@quorate/server/internal';
-import { readVariables } from '@quorate/server/service';
+import { readVariables, refuseProtection } from '@quorate/server/internal';
 import type { ImportedSettings, ImportInput, SettingsImporter } from '@quorate/server/service';
 import { zooKeeperFlags } from '../zookeeper/sockets/zookeeper-flags.ts';
 import { translateListeners } from './listeners.ts';

@@ -1,4 +1,4 @@
-import { nearest } from '@quorate/server/service';
+import { nearest } from '@quorate/server/internal';
 import type { Setting } from './read-settings.ts';
 import { isOff, isOn } from './translation.ts';
 import type { Translation } from './translation.ts';

@@ -31,5 +31,3 @@ export type { Operation } from './client/operations.ts';
 export type { Result, Stat } from './client/results.ts';
 export { createFlags, errorCodes, eventTypes, permissions } from '../jute/codes.ts';
 export type { AclEntry, Identity } from '../jute/records.ts';
-
-// Earlier names.

@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lockClient, type LockClient } from '../../src/client/index.ts';
-import { lockCommands, lockLimits, lockQueries } from '../../src/machine/index.ts';
+import { lockCommands } from '../../src/machine/index.ts';
+import { lockLimits } from '../../src/machine/lock-limits.ts';
+import { lockQueries } from '../../src/machine/lock-commands.ts';
 import { ask } from '../fixtures/checked-fetch.ts';
 import { bytesOf, LockDriver, wordOf } from '../fixtures/lock-driver.ts';
 import { openTestListeners, type TestListeners } from '../fixtures/test-listener.ts';

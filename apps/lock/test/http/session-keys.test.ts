@@ -1,7 +1,7 @@
 import { at } from '@quorate/interface';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { lockClient } from '../../src/client/index.ts';
-import { sessionKeyCommands } from '../../src/machine/index.ts';
+import { sessionKeyCommands } from '../../src/machine/version-3.ts';
 import { ask } from '../fixtures/checked-fetch.ts';
 import { openTestListeners, type TestListeners } from '../fixtures/test-listener.ts';
 import { until } from '../fixtures/raw-http.ts';

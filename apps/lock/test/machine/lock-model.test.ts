@@ -1,7 +1,7 @@
 import type { LockCommand } from '@quorate/codec-protobuf/lock';
 import { assert, array, constantFrom, integer, record, property, type Arbitrary, oneof, boolean } from 'fast-check';
 import { expect, test } from 'vitest';
-import { lockQueries } from '../../src/machine/index.ts';
+import { lockQueries } from '../../src/machine/lock-commands.ts';
 import { LockDriver } from '../fixtures/lock-driver.ts';
 import { NaiveLocks } from '../fixtures/naive-locks.ts';
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { lockCommands, lockQueries } from '../../src/machine/index.ts';
+import { lockCommands } from '../../src/machine/index.ts';
+import { lockQueries } from '../../src/machine/lock-commands.ts';
 import { grants, tokenOf, withSessions, woken, wordOf } from '../fixtures/lock-driver.ts';
 
 describe('a lock', () => {

@@ -1,6 +1,7 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import { expect, test } from 'vitest';
-import { lockCommands, lockQueries } from '../../src/machine/index.ts';
+import { lockCommands } from '../../src/machine/index.ts';
+import { lockQueries } from '../../src/machine/lock-commands.ts';
 import { LockDriver, wordOf } from '../fixtures/lock-driver.ts';
 
 function election() {

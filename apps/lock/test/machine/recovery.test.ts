@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { decodeLockReply, lockCommands, lockQueries, lockStateMachine, sessionKeyCommands } from '../../src/machine/index.ts';
+import { decodeLockReply, lockCommands, lockStateMachine } from '../../src/machine/index.ts';
+import { lockQueries } from '../../src/machine/lock-commands.ts';
+import { sessionKeyCommands } from '../../src/machine/version-3.ts';
 import type { LockMachineOptions, LockStateMachine } from '../../src/machine/index.ts';
 import { nodeLockCommand } from '../../src/machine/znodes/node-lock-commands.ts';
 import { tokenOf, wordOf } from '../fixtures/lock-driver.ts';

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { lockCommands, lockLimits, lockQueries } from '../../src/machine/index.ts';
+import { lockCommands } from '../../src/machine/index.ts';
+import { lockLimits } from '../../src/machine/lock-limits.ts';
+import { lockQueries } from '../../src/machine/lock-commands.ts';
 import { bytesOf, tokenOf, withSessions, woken, wordOf } from '../fixtures/lock-driver.ts';
 
 describe('a semaphore', () => {

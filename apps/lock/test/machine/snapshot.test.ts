@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { lockRecordCodec } from '@quorate/codec-protobuf/lock';
-import { lockCommands, lockQueries, lockStateMachine } from '../../src/machine/index.ts';
+import { lockCommands, lockStateMachine } from '../../src/machine/index.ts';
+import { lockQueries } from '../../src/machine/lock-commands.ts';
 import { LockDriver, woken } from '../fixtures/lock-driver.ts';
 
 function busy(): LockDriver {

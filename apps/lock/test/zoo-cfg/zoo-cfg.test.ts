@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { firstStartFlags } from '@quorate/server/service';
+import { firstStartFlags } from '@quorate/server/internal';
 import { describe, expect, test } from 'vitest';
 import { lockService } from '../../src/lock-service.ts';
 import { testFolder } from '../fixtures/migration-source.ts';

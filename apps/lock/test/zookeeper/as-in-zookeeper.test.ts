@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { treeCommands } from '../../src/machine/znodes/tree-commands.ts';
-import { createFlags, errorCodes, eventTypes, permissions } from '../../src/zookeeper/index.ts';
+import { createFlags, errorCodes, eventTypes, permissions } from '../../src/jute/codes.ts';
 import { bytes, ManualMember } from './manual-member.ts';
 
 // The values are ZooKeeper 3.9.6's. tests/interop/test/zookeeper-oracle compares with a running one.

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { lockCommands } from '../../src/machine/index.ts';
-import { createFlags, errorCodes, eventTypes } from '../../src/zookeeper/index.ts';
+import { createFlags, errorCodes, eventTypes } from '../../src/jute/codes.ts';
 import { bytes, ManualMember, restore, textOf } from './manual-member.ts';
 
 const ping = { op: 'ping' };

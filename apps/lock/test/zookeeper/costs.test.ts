@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { lockCommands, lockQueries } from '../../src/machine/index.ts';
+import { lockCommands } from '../../src/machine/index.ts';
+import { lockQueries } from '../../src/machine/lock-commands.ts';
 import { ZnodeRows } from '../../src/machine/znodes/packed/znode-rows.ts';
 import { WatchedPath } from '../../src/zookeeper/watches/watch-table.ts';
 import { LockDriver } from '../fixtures/lock-driver.ts';

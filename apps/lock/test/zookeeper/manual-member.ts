@@ -1,6 +1,7 @@
 import { ConsensusError } from '@quorate/interface';
 import { lockStateMachine } from '../../src/machine/index.ts';
-import { ProtocolClient, defaultZooKeeperSettings, zooKeeperServer } from '../../src/zookeeper/index.ts';
+import { ProtocolClient, zooKeeperServer } from '../../src/zookeeper/index.ts';
+import { defaultZooKeeperSettings } from '../../src/zookeeper/server-options.ts';
 import { nodeSecrets } from '../../src/zookeeper/sockets/node-secrets.ts';
 
 export const bytes = (text) => new TextEncoder().encode(text);

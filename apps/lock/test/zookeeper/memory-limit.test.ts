@@ -5,7 +5,7 @@ import { version3Commands } from '../../src/machine/version-3.ts';
 import { LimitAnnouncer } from '../../src/memory/limit-announcer.ts';
 import { memberLimits } from '../../src/memory/member-limits.ts';
 import { CollectionRate } from '../../src/memory/young-generation.ts';
-import { errorCodes } from '../../src/zookeeper/index.ts';
+import { errorCodes } from '../../src/jute/codes.ts';
 import { LockDriver, wordOf } from '../fixtures/lock-driver.ts';
 import { ManualMember, restore } from './manual-member.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { connectZooKeeper } from '../../src/index.ts';
-import { errorCodes } from '../../src/zookeeper/index.ts';
+import { errorCodes } from '../../src/jute/codes.ts';
 import { freePorts, startMember } from '../fixtures/lock-cluster.ts';
 
 const many = (count, make) => Array.from({ length: count }, (_, i) => make(i));

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { runService } from '@quorate/server';
 import { expect, onTestFinished, test } from 'vitest';
 import { connectZooKeeper, lockService } from '../../src/index.ts';
-import { errorCodes } from '../../src/zookeeper/index.ts';
+import { errorCodes } from '../../src/jute/codes.ts';
 import { freePorts, program, startLockCluster } from '../fixtures/lock-cluster.ts';
 import { bytes, textOf } from './manual-member.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { errorCodes, eventTypes } from '../../src/zookeeper/index.ts';
+import { errorCodes, eventTypes } from '../../src/jute/codes.ts';
 import { bytes, ManualMember, textOf } from './manual-member.ts';
 
 const set = (text) => ({ op: 'setData', path: '/a', data: bytes(text) });

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { firstStartFlags } from '@quorate/server/service';
+import { firstStartFlags } from '@quorate/server/internal';
 import { expect, test } from 'vitest';
 import { lockService } from '../../src/lock-service.ts';
 import { saslUsers } from '../../src/zookeeper/sockets/zookeeper-flags.ts';

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { decodeLockReply, lockCommands, lockLimits } from '../../src/machine/index.ts';
+import { decodeLockReply, lockCommands } from '../../src/machine/index.ts';
+import { lockLimits } from '../../src/machine/lock-limits.ts';
 import { nodeLockCommand } from '../../src/machine/znodes/node-lock-commands.ts';
 import { treeCommands } from '../../src/machine/znodes/tree-commands.ts';
 import { treeLimits } from '../../src/machine/znodes/tree-limits.ts';
-import { createFlags, errorCodes } from '../../src/zookeeper/index.ts';
+import { createFlags, errorCodes } from '../../src/jute/codes.ts';
 import { withSessions, wordOf } from '../fixtures/lock-driver.ts';
 import { bytes, ManualMember, restore } from './manual-member.ts';
 

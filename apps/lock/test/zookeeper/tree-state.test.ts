@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeLockReply, lockCommands, lockStateMachine } from '../../src/machine/index.ts';
 import { treeCommands } from '../../src/machine/znodes/tree-commands.ts';
-import { createFlags, errorCodes } from '../../src/zookeeper/index.ts';
+import { createFlags, errorCodes } from '../../src/jute/codes.ts';
 import { bytes, ManualMember, restore } from './manual-member.ts';
 
 const path = fc.constantFrom('/a', '/a/b', '/a/c', '/a/b/d', '/e');

@@ -1,5 +1,5 @@
 import type { MemberRequest } from '@quorate/replica';
-import { peerUrl } from '@quorate/simulator';
+import { peerUrl } from '@quorate/simulator/internal';
 import type { SimMember, SimulationContext } from '@quorate/simulator';
 import { commandOf } from './checksum-service.ts';
 import { burst, cpuLimit, lateMs, lossShare, slowSyncMs, throttledRate } from './scenario.ts';

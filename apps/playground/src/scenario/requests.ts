@@ -2,7 +2,7 @@ import { createClient } from '@quorate/client';
 import type { Client } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import type { ConsensusError } from '@quorate/interface';
-import { clientUrl } from '@quorate/simulator';
+import { clientUrl } from '@quorate/simulator/internal';
 import type { SimulationContext, Workload } from '@quorate/simulator';
 import type { Request } from '../recording/recording.ts';
 import { commandOf } from './checksum-service.ts';

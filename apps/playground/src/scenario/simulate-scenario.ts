@@ -1,8 +1,9 @@
 import { argumentError, crc32 as portableCrc32 } from '@quorate/interface';
 import type { CoreKind, Crc32 } from '@quorate/interface';
-import { referencePlan, simulateFaultPhase } from '@quorate/simulator';
+import { simulateFaultPhase } from '@quorate/simulator';
+import { referencePlan } from '@quorate/simulator/internal';
 import type { Observer, Plan, SimulationContext } from '@quorate/simulator';
-import { simulationSetup } from '@quorate/testing/seeds';
+import { simulationSetup } from '@quorate/testing/internal';
 import type { SimulatedProtocol } from '@quorate/testing/seeds';
 import type { Request } from '../recording/recording.ts';
 import { checksumService } from './checksum-service.ts';

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { ProgressDisplay } from '@quorate/server/service';
+import { ProgressDisplay } from '@quorate/server/internal';
 import type { Executor } from '../campaign/task.ts';
 import { checkText, failureLines, neverChecked, verdictOf } from '../check/check-report.ts';
 import type { CheckFailure, CheckReport } from '../check/check-report.ts';

@@ -1,5 +1,6 @@
-import { flagValues, parseSubcommand } from '@quorate/server/service';
-import type { FlagDefinition, FlagValue, Subcommand } from '@quorate/server/service';
+import { flagValues, parseSubcommand } from '@quorate/server/internal';
+import type { FlagDefinition, FlagValue } from '@quorate/server/service';
+import type { Subcommand } from '@quorate/server/internal';
 import { lifecycleNames, lifecycleSeconds } from '../lifecycle/lifecycle-plan.ts';
 import { runsOnNodes } from '../nodes/node-plan.ts';
 import { serviceNamed } from '../services.ts';

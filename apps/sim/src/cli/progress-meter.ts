@@ -1,4 +1,4 @@
-import { ProgressDisplay } from '@quorate/server/service';
+import { ProgressDisplay } from '@quorate/server/internal';
 import { progressLine } from '../campaign/progress.ts';
 import type { Totals } from '../campaign/totals.ts';
 import type { CommandIo } from './command-io.ts';

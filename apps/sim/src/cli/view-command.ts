@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { formatLink, parseLink, Recorder, runScenario } from '@quorate/playground';
 import type { Link, ProtocolName } from '@quorate/playground';
-import { skipStaleMembers } from '@quorate/simulator';
+import { skipStaleMembers } from '@quorate/simulator/internal';
 import type { Observer, SimulationContext } from '@quorate/simulator';
 import type { Executor } from '../campaign/task.ts';
 import { loadCore } from '../check/core-under-test.ts';

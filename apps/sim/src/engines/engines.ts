@@ -1,7 +1,7 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, MemberId, MessageCodec, RuntimeMessage, StateMachine, Storage } from '@quorate/interface';
 import type { Replica } from '@quorate/replica';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Assembly, EnginesPlan, Ledger, MemberRecord, SimMember, SimulationContext } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
 import { headOf, readCommit, storedKeys, writeCommit } from './engine-files.ts';

@@ -1,4 +1,5 @@
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Action, Plan } from '@quorate/simulator';
 import { baselinePlan } from '../injected-bugs/baseline-plan.ts';
 import { hasScenario } from '../scrub/with-scrub.ts';

@@ -1,7 +1,7 @@
 import { invariant, isFailure } from '@quorate/interface';
 import type { Disk } from '@quorate/interface';
 import type { Action, Assembly, SimMedium } from '@quorate/simulator';
-import { simulationSetup } from '@quorate/testing/seeds';
+import { simulationSetup } from '@quorate/testing/internal';
 import { kvUnderTest } from '../services.ts';
 import { baselinePlan } from './baseline-plan.ts';
 import type { KnownBug } from './injected-bug.ts';

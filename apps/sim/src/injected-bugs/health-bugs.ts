@@ -1,5 +1,5 @@
-import { startAgent } from '@quorate/health/agent';
-import type { Command, HealthStateMachine } from '@quorate/health/agent';
+import { startAgent } from '@quorate/health/internal';
+import type { Command, HealthStateMachine } from '@quorate/health/internal';
 import { encodeText } from '@quorate/interface';
 import { healthUnderTest } from '../services.ts';
 import type { ServiceUnderTest } from '../services.ts';

@@ -1,5 +1,7 @@
-import { lockStateMachine, sessionKeyCommands } from '@quorate/lock/state-machine';
-import type { LockStateMachine, PresentedKey } from '@quorate/lock/state-machine';
+import { lockStateMachine } from '@quorate/lock/state-machine';
+import { sessionKeyCommands } from '@quorate/lock/internal';
+import type { LockStateMachine } from '@quorate/lock/state-machine';
+import type { PresentedKey } from '@quorate/lock/internal';
 import { LockWorkload } from '../workloads/lock/lock-workload.ts';
 import { recoveryOf, withRecovery } from '../workloads/recovery/with-recovery.ts';
 import { lockUnderTest } from '../services.ts';

@@ -1,5 +1,6 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import { frameTypes, parseFrame } from '@quorate/interface';
+import { frameHead } from '@quorate/interface/internal';
 import type { Lane, LinkId } from '@quorate/interface';
 import { baselinePlan } from './baseline-plan.ts';
 import { decorateSend } from './decorate.ts';

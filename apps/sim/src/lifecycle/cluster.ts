@@ -3,7 +3,7 @@ import type { ReplicaEvent } from '@quorate/replica';
 import type { Scheduled } from '@quorate/simulator';
 import type { BootWithVolume } from '@quorate/simulator/internal';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
-import { builtInProtocols } from '@quorate/testing/seeds';
+import { builtInProtocols } from '@quorate/testing/internal';
 import type { ProtocolUnderTest } from '../protocols.ts';
 import { isSlowHandOver, slowLeaderMark } from '../slow-member.ts';
 import { Copies } from './copies.ts';

@@ -1,5 +1,6 @@
 import { invariant } from '@quorate/interface';
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { NodeAction } from '@quorate/simulator';
 import type { ReplicaStatus } from '@quorate/replica';
 import { pick } from '../workloads/pick.ts';

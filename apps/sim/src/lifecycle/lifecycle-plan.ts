@@ -1,6 +1,6 @@
-import { createRandomSource, drawKinds, referencePlan } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds, referencePlan, withWindows } from '@quorate/simulator/internal';
 import type { NodeAction, Plan } from '@quorate/simulator';
-import { withWindows } from '@quorate/simulator/internal';
 import { pick } from '../workloads/pick.ts';
 
 /** The workloads that start members or nodes as a program does. */

@@ -2,7 +2,7 @@ import { decodeText, encodeText } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import { openMember } from '@quorate/member';
 import type { Member, MemberOptions, StateMember } from '@quorate/member';
-import { toPromise } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions, CapturedState } from '@quorate/replica';
 import { openNode } from '@quorate/shards';
 import type { NodeOptions, ShardNode } from '@quorate/shards';

@@ -1,6 +1,6 @@
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { createMachinesWithVolumes, drawKinds, platformRules } from '@quorate/simulator/internal';
 import type { InvariantName, Plan, Violation } from '@quorate/simulator';
-import { createMachinesWithVolumes, platformRules } from '@quorate/simulator/internal';
 import type { MachinesWithVolumes } from '@quorate/simulator/internal';
 import { invariant } from '@quorate/interface';
 import { noMarks } from '../coverage.ts';

@@ -1,4 +1,4 @@
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { BandwidthLimit, SimulationContext } from '@quorate/simulator';
 import { defaultVariant } from '../partitions/partition-plan.ts';
 import type { KvWorkload } from '../workloads/kv/kv-workload.ts';

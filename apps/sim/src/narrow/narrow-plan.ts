@@ -1,5 +1,6 @@
 import { defaultReplicaLimits } from '@quorate/replica';
-import { createRandomSource, drawKinds, referencePlan } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds, referencePlan } from '@quorate/simulator/internal';
 import type { FaultKind, Plan } from '@quorate/simulator';
 import { defaultVariant } from '../partitions/partition-plan.ts';
 import { pick } from '../workloads/pick.ts';

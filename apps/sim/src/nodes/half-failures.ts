@@ -1,5 +1,5 @@
 import type { GroupRecord } from '@quorate/groups/assembly';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import { pick } from '../workloads/pick.ts';
 import type { NodeCluster, RunningNode } from './node-cluster.ts';
 import type { RecoveryClients } from './recovery.ts';

@@ -1,4 +1,5 @@
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { NodeAction, Plan } from '@quorate/simulator';
 
 /** Gives a plan for nodes `factor` times as many calls, and rolling upgrades of which half are rolled back. */

@@ -1,4 +1,5 @@
-import { createNodeRuntime, defaultNodeLimits, quiescing } from '@quorate/groups/assembly';
+import { createNodeRuntime, quiescing } from '@quorate/groups/assembly';
+import { defaultNodeLimits } from '@quorate/groups/internal';
 import type {
   DirectoryView,
   GroupId,
@@ -13,7 +14,7 @@ import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import { SimGroup } from '@quorate/simulator';
 import type { Assembly, AssemblyContext, MemberParts, NodesPlan, SimMember, SimulationContext } from '@quorate/simulator';
 import { fileSharedStorage } from '@quorate/storage-file';
-import { assembly } from '@quorate/testing/seeds';
+import { assembly } from '@quorate/testing/internal';
 import type { CoverageCounts } from '../coverage.ts';
 import type { EngineMark } from '../engines/engine-marks.ts';
 import { Engines } from '../engines/engines.ts';

@@ -1,4 +1,5 @@
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Action, FaultKind, NodeAction, NodesPlan, Plan } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
 import { baseWorkload } from '../workloads/base-workload.ts';

@@ -1,7 +1,7 @@
 import type { Placement } from '@quorate/groups';
 import type { GroupRecord, NodeContext } from '@quorate/groups/assembly';
 import type { Config, ConsensusError, MemberId } from '@quorate/interface';
-import { drawKinds, peerUrl } from '@quorate/simulator';
+import { drawKinds, peerUrl } from '@quorate/simulator/internal';
 import type { NodeAction, SimMember } from '@quorate/simulator';
 import type { NodeMark, ShardMark } from './node-marks.ts';
 import { pick } from '../workloads/pick.ts';

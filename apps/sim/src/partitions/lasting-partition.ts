@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { SimulationContext } from '@quorate/simulator';
 import { encodeNoopTxn } from '../workloads/kv/kv-codec.ts';
 import { pick } from '../workloads/pick.ts';

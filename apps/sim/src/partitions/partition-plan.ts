@@ -1,4 +1,5 @@
-import { createRandomSource, drawKinds, referencePlan } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds, referencePlan } from '@quorate/simulator/internal';
 import type { Plan } from '@quorate/simulator';
 import { pick } from '../workloads/pick.ts';
 

@@ -1,4 +1,5 @@
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Action, Plan } from '@quorate/simulator';
 
 /** A node closes a connection after this many election timeouts of silence. */

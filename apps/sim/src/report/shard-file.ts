@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { isRecord } from '@quorate/interface/internal';
-import { readJsonFile } from '@quorate/server/service';
+import { readJsonFile } from '@quorate/server/internal';
 import { parseShard } from '../campaign/shard.ts';
 import { noFaults } from '../campaign/totals.ts';
 import { differenceOf } from '../shrink/plan-shape.ts';

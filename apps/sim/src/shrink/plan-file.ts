@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { isRecord } from '@quorate/interface/internal';
-import { readJsonFile } from '@quorate/server/service';
+import { readJsonFile } from '@quorate/server/internal';
 import type { Plan } from '@quorate/simulator';
 import type { Config } from '../config.ts';
 import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';

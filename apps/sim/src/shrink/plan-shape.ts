@@ -1,5 +1,6 @@
 import { isRecord } from '@quorate/interface/internal';
-import { faultKinds, referencePlan } from '@quorate/simulator';
+import { faultKinds } from '@quorate/simulator';
+import { referencePlan } from '@quorate/simulator/internal';
 import type { NodeAction, Plan } from '@quorate/simulator';
 import { parseKind } from '../lifecycle/lifecycle-plan.ts';
 import { defaultNodes, isNodeActionKind } from '../nodes/node-plan.ts';

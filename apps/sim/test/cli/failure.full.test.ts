@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { referencePlan } from '@quorate/simulator';
+import { referencePlan } from '@quorate/simulator/internal';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { performSeed } from '../../src/campaign/perform.ts';
 import { serviceSubject } from '../../src/subject.ts';

@@ -1,5 +1,5 @@
 import { raft } from '@quorate/raft';
-import { Fuzzer } from '@quorate/testing/seeds';
+import { Fuzzer } from '@quorate/testing/internal';
 import { crc32 } from '@quorate/interface';
 import type { CoreKind } from '@quorate/interface';
 import type { Action } from '@quorate/simulator';

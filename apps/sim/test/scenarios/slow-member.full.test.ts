@@ -1,4 +1,4 @@
-import { referencePlan } from '@quorate/simulator';
+import { referencePlan } from '@quorate/simulator/internal';
 import type { Action, Plan } from '@quorate/simulator';
 import { shrinkPlan } from '@quorate/testing/seeds';
 import { describe, expect, test } from 'vitest';

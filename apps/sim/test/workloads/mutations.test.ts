@@ -1,4 +1,4 @@
-import { referencePlan } from '@quorate/simulator';
+import { referencePlan } from '@quorate/simulator/internal';
 import type { Plan } from '@quorate/simulator';
 import { expect, test } from 'vitest';
 import { baselinePlan } from '../../src/injected-bugs/baseline-plan.ts';

@@ -1,6 +1,6 @@
 import { createReadStream, statSync } from 'node:fs';
-import { readSpaceBackup } from '@quorate/server/internal';
-import { CommandError, readCommandFlags, withNewFile } from '@quorate/server/service';
+import { readCommandFlags, readSpaceBackup, withNewFile } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
 import { callAnyNode, RouteFailure } from '../transfer/route-calls.ts';
 import { openClient } from '../transfer/settings.ts';
 import type { TableClient } from '../transfer/table-client.ts';

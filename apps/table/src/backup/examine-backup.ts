@@ -1,7 +1,6 @@
 import { at } from '@quorate/interface';
-import { summarize, withSpaceBackup } from '@quorate/server/internal';
+import { readCommandFlags, summarize, withSpaceBackup } from '@quorate/server/internal';
 import type { SpaceBackup } from '@quorate/server/internal';
-import { readCommandFlags } from '@quorate/server/service';
 import { definitionOf } from '../tables/stored-definition.ts';
 import { inspectFlags } from './commands.ts';
 import { serviceName } from './service-name.ts';

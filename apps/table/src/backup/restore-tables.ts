@@ -1,7 +1,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
-import { deferSignals, endBy, withSpaceBackup } from '@quorate/server/internal';
-import { CommandError, onTerminationSignal, readCommandFlags } from '@quorate/server/service';
+import { deferSignals, endBy, onTerminationSignal, readCommandFlags, withSpaceBackup } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
 import { ApiError } from '../errors.ts';
 import { callAnyNode, callRoute, RouteFailure } from '../transfer/route-calls.ts';
 import { openClient, openProgress } from '../transfer/settings.ts';

@@ -1,7 +1,14 @@
 import { dirname, resolve } from 'node:path';
 import { encodeText } from '@quorate/interface';
-import { deferSignals, inEngineFlagTerms, openSalvage, withSpaceBackup } from '@quorate/server/internal';
-import { CommandError, readCommandFlags, withNewFile } from '@quorate/server/service';
+import {
+  deferSignals,
+  inEngineFlagTerms,
+  openSalvage,
+  readCommandFlags,
+  withNewFile,
+  withSpaceBackup,
+} from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
 import { factsOf } from '../backup/examine-backup.ts';
 import { serviceName } from '../backup/service-name.ts';
 import { loadRocksdb } from '../storage/load-rocksdb.ts';

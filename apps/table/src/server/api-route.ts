@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { DelayedRejections, readBody } from '@quorate/server/service';
+import { readBody } from '@quorate/server/service';
+import { DelayedRejections } from '@quorate/server/internal';
 import type { HttpTarget, Metrics, ServiceApiOptions, ServiceContext } from '@quorate/server/service';
 import { ApiError, invalid } from '../errors.ts';
 import { isOperation } from '../requests/check-request.ts';

@@ -1,5 +1,5 @@
-import { sendError, shardsOf, spareMemory } from '@quorate/server/internal';
-import { openServiceApi, processMemory } from '@quorate/server/service';
+import { processMemory, sendError, shardsOf, spareMemory } from '@quorate/server/internal';
+import { openServiceApi } from '@quorate/server/service';
 import type { ServiceListener } from '@quorate/server/service';
 import { startTableApi } from '../api.ts';
 import { ApiError } from '../errors.ts';

@@ -1,8 +1,8 @@
 import { pipeline as connect, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { deferSignals } from '@quorate/server/internal';
-import { CommandError, readCommandFlags, withNewFile } from '@quorate/server/service';
+import { deferSignals, readCommandFlags, withNewFile } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
 import { exportFlags } from './commands.ts';
 import { withMarks } from './export-marks.ts';
 import { fetchDefinition } from './saved-definition.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { deferSignals, endBy, onInterruption } from '@quorate/server/internal';
-import { CommandError, readCommandFlags } from '@quorate/server/service';
+import { deferSignals, endBy, onInterruption, readCommandFlags } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
 import { ApiError, invalid } from '../errors.ts';
 import { checkItemKeys, checkKey } from '../storage/check-keys.ts';
 import type { TableDefinition } from '../tables/definition.ts';

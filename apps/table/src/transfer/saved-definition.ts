@@ -1,4 +1,5 @@
-import { CommandError, readJsonFile } from '@quorate/server/service';
+import { readJsonFile } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
 import { ApiError } from '../errors.ts';
 import { checkRequest } from '../requests/check-request.ts';
 import type { Requests } from '../requests/check-request.ts';

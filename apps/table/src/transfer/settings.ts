@@ -1,5 +1,5 @@
-import { answeringFirst, readEndpoint } from '@quorate/server/internal';
-import { CommandError, ProgressDisplay, readSourceAccess } from '@quorate/server/service';
+import { answeringFirst, ProgressDisplay, readEndpoint, readSourceAccess } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
 import type { FlagValues } from '@quorate/server/service';
 import { readAccessKeys } from '../server/access/access-keys.ts';
 import { TableClient } from './table-client.ts';

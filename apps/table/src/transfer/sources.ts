@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, fstatSync, read, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { CommandError, readJsonFile } from '@quorate/server/service';
+import { readJsonFile } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
 import { badLine, readJsonLines } from './read-lines.ts';
 
 /** One input of JSON lines. */

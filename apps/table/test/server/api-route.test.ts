@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { nodeHost } from '@quorate/server';
-import { createMetrics, openHttpListener } from '@quorate/server/service';
+import { openHttpListener } from '@quorate/server/service';
+import { createMetrics } from '@quorate/server/internal';
 import { expect, onTestFinished, test } from 'vitest';
 import { ApiError } from '../../src/errors.ts';
 import { apiRoute } from '../../src/server/api-route.ts';

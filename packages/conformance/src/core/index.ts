@@ -16,11 +16,10 @@ export type { FaultKind } from './exploration/faults.ts';
 export { replayFaults } from './exploration/replay-faults.ts';
 
 // Write further tests for your core, with a group of members whose disks, links and messages the test controls.
-export { chaosGroup, runChaos } from './group/chaos.ts';
+export { runChaos } from './group/chaos.ts';
 export type { ChaosKind, ChaosSetup } from './group/chaos.ts';
-export { textRun } from './group/text-run.ts';
 export type { CoreMember } from './group/core-member.ts';
 export type { GroupRecord } from './group/group-record.ts';
-export { configOf, generousLimits, Group } from './group/group.ts';
+export { Group } from './group/group.ts';
 export type { Flight, GroupSetup } from './group/group.ts';
 export type { ProtocolRules } from './group/protocol-rules.ts';

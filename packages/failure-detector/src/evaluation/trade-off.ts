@@ -24,7 +24,7 @@ export interface TradeOffRow extends DetectionQuality {
 
 /**
  * Compares strategies by accuracy, speed of detection and number of messages. All strategies see the same arrivals. The rows are ordered by
- * scenario, interval and strategy. Throws the errors of `generateTrace`.
+ * scenario, interval and strategy. Throws `E_USAGE` if a scenario or a size is out of range.
  */
 export function tradeOff(setup: TradeOffSetup): readonly TradeOffRow[] {
   return setup.scenarios.flatMap((scenario) =>

@@ -1,4 +1,4 @@
-/** The behaviour of the network and of the processes, from which {@link generateTrace} generates a trace. */
+/** The behaviour of the network and of the processes, from which `tradeOff` generates a trace. */
 export interface Scenario {
   readonly name: string;
   /** The shortest delay of a heartbeat. */

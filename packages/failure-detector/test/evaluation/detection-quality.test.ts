@@ -5,14 +5,14 @@ import {
   bertier,
   chen,
   fixedTimeout,
-  generateTrace,
   measureQuality,
   type PeerReplay,
   phiAccrual,
   replayTrace,
   type Scenario,
-  standardScenarios,
 } from '../../src/index.ts';
+import { generateTrace } from '../../src/traces/generate-trace.ts';
+import { standardScenarios } from '../../src/traces/scenarios.ts';
 import { createRandom } from '../fixtures/random.ts';
 
 const trace: ArrivalTrace = { intervalMs: 200, fromMs: 100, untilMs: 10_100, stalls: [], peers: [] };

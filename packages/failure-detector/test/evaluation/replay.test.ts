@@ -1,17 +1,10 @@
 import { at } from '@quorate/interface';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  type Arrival,
-  type ArrivalTrace,
-  defaultBertierOptions,
-  defaultChenOptions,
-  defaultPhiAccrualOptions,
-  fixedTimeout,
-  type PeerReplay,
-  replayTrace,
-  type Stall,
-} from '../../src/index.ts';
+import { type Arrival, type ArrivalTrace, fixedTimeout, type PeerReplay, replayTrace, type Stall } from '../../src/index.ts';
+import { defaultBertierOptions } from '../../src/strategies/bertier.ts';
+import { defaultChenOptions } from '../../src/strategies/chen.ts';
+import { defaultPhiAccrualOptions } from '../../src/strategies/phi-accrual.ts';
 import { naiveBertier, naiveChen, naiveFixed, type NaivePair, naivePhi } from '../fixtures/naive-detectors.ts';
 
 const intervalMs = 100;

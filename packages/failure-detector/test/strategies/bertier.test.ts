@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { bertier, defaultBertierOptions } from '../../src/index.ts';
+import { bertier } from '../../src/index.ts';
+import { defaultBertierOptions } from '../../src/strategies/bertier.ts';
 
 describe("Bertier's margin", () => {
   test('follows the error as the paper computes it', () => {

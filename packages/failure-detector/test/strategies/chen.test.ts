@@ -1,6 +1,7 @@
 import type { PeerStatus } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
-import { chen, defaultChenOptions } from '../../src/index.ts';
+import { chen } from '../../src/index.ts';
+import { defaultChenOptions } from '../../src/strategies/chen.ts';
 
 const interval100 = { intervalMs: 100, marginMs: 50, window: 3, firstTimeoutMs: 1000 };
 

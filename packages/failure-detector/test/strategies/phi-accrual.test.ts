@@ -1,6 +1,7 @@
 import type { FailureDetector } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
-import { defaultPhiAccrualOptions, phiAccrual, type PhiAccrualOptions } from '../../src/index.ts';
+import { phiAccrual, type PhiAccrualOptions } from '../../src/index.ts';
+import { defaultPhiAccrualOptions } from '../../src/strategies/phi-accrual.ts';
 
 /** A detector after alternating intervals of 900 and 1100: mean 1000, deviation 100. */
 function trained(options: Partial<PhiAccrualOptions>): { detector: FailureDetector; at: number } {

@@ -1,6 +1,8 @@
 // @module-tag large
 import { describe, expect, test } from 'vitest';
-import { type ArrivalTrace, generateTrace, type Scenario, standardScenarios, type TraceSize } from '../../src/index.ts';
+import type { ArrivalTrace, Scenario, TraceSize } from '../../src/index.ts';
+import { generateTrace } from '../../src/traces/generate-trace.ts';
+import { standardScenarios } from '../../src/traces/scenarios.ts';
 import { createRandom } from '../fixtures/random.ts';
 
 const size: TraceSize = { intervalMs: 100, peers: 4, lifeMs: 200_000, tailMs: 5000 };

@@ -1,7 +1,14 @@
-import { checkCallOptions, argumentError, ConsensusError, describeValue, resolveOptions } from '@quorate/interface';
+import { argumentError, ConsensusError, resolveOptions } from '@quorate/interface';
+import {
+  callOptionNames,
+  checkCallOptions,
+  checkOptionNames,
+  describeValue,
+  nodesKeepProtocol,
+  scaledWaitMs,
+} from '@quorate/interface/internal';
 import type { OptionTest } from '@quorate/interface';
-import { callOptionNames, checkOptionNames, nodesKeepProtocol, scaledWaitMs } from '@quorate/interface/internal';
-import { toPromise } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import type { ReplicaMove } from '../admin/group-admin.ts';
 import type { GroupInfo, Listing, NodeInfo } from '../admin/listings.ts';

@@ -1,4 +1,5 @@
-import { argumentError, ConsensusError, describeValue } from '@quorate/interface';
+import { argumentError, ConsensusError } from '@quorate/interface';
+import { describeValue } from '@quorate/interface/internal';
 import { imposeState } from '@quorate/member/internal';
 import type { CallOptions, ReplicaStatus } from '@quorate/replica';
 import { groupNamed, refusal } from '../admin/lookups.ts';

@@ -1,6 +1,5 @@
 import type { Leadership, StopSignalOptions } from '@quorate/member';
-import { LeaderTasks } from '@quorate/member/assembly';
-import { TimeSlices } from '@quorate/member/internal';
+import { LeaderTasks, TimeSlices } from '@quorate/member/internal';
 import type { CancelSignal, ReplicaHooks } from '@quorate/replica';
 import { sharedUserTime } from '@quorate/replica/internal';
 import type { NodeContext } from '../node/node-context.ts';

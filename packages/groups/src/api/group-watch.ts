@@ -3,7 +3,7 @@ import type { Consistency } from '@quorate/interface';
 import type { WatchOptions } from '@quorate/member';
 import { ClientChanges, encodeQuery } from '@quorate/member/internal';
 import type { TimeSlices } from '@quorate/member/internal';
-import { toPromise } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import type { NodeContext } from '../node/node-context.ts';
 

@@ -1,6 +1,14 @@
-import { argumentError, checkBytes, checkCallOptions, describeValue } from '@quorate/interface';
+import { argumentError } from '@quorate/interface';
+import {
+  checkBytes,
+  checkCallOptions,
+  checkCommandId,
+  checkOptionNames,
+  describeValue,
+  executeOptionNames,
+  scaledWaitMs,
+} from '@quorate/interface/internal';
 import type { Consistency, StateMachine } from '@quorate/interface';
-import { checkCommandId, checkOptionNames, executeOptionNames, scaledWaitMs } from '@quorate/interface/internal';
 import type {
   Execute,
   LeaderTask,
@@ -10,11 +18,21 @@ import type {
   StopSignalOptions,
   WatchOptions,
 } from '@quorate/member';
-import { copyOfAnswer, decodeReply, encodeCommand, readOnly, wholeState } from '@quorate/member/assembly';
-import type { PlainMachine } from '@quorate/member/assembly';
-import { decodeResult, encodeQuery, rethrowWithAdvice, timedOf, withExecute } from '@quorate/member/internal';
-import type { ResultCopy, Selector } from '@quorate/member/internal';
-import { defaultReplicaLimits, toPromise } from '@quorate/replica';
+import {
+  copyOfAnswer,
+  decodeReply,
+  decodeResult,
+  encodeCommand,
+  encodeQuery,
+  readOnly,
+  rethrowWithAdvice,
+  timedOf,
+  wholeState,
+  withExecute,
+} from '@quorate/member/internal';
+import type { PlainMachine, ResultCopy, Selector } from '@quorate/member/internal';
+import { defaultReplicaLimits } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions, Done, ExecuteOptions } from '@quorate/replica';
 import type { MachineFactory } from '../node/runtime-options.ts';
 import type { NodeContext } from '../node/node-context.ts';

@@ -1,13 +1,19 @@
 import { ConsensusError, coreTime, resolveOptions } from '@quorate/interface';
 import type { OptionRules, SharedStorage } from '@quorate/interface';
 import type { MemberOptions, StateDefinition } from '@quorate/member';
-import { defaultHealAfterMs, memberOptionRules, plainMachine, resolveDefinition } from '@quorate/member/assembly';
-import type { MemberDefaults } from '@quorate/member/assembly';
+import {
+  defaultHealAfterMs,
+  memberOptionRules,
+  plainMachine,
+  readyMadePart,
+  reportIgnoredOptions,
+  resolveDefinition,
+} from '@quorate/member/internal';
+import type { MemberDefaults } from '@quorate/member/internal';
 import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import { defaultNodeLimits, nodeLimitRules } from '../limits/node-limits.ts';
 import type { NodeLimits } from '../limits/node-limits.ts';
 import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
-import { readyMadePart, reportIgnoredOptions } from '@quorate/member/internal';
 
 /** The kinds of groups that a node can run, by name. Each is a state of plain data, or a function that creates a state machine. */
 export type Machines = Readonly<Record<string, MachineFactory | AnyState>>;

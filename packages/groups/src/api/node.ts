@@ -1,8 +1,7 @@
-import { argumentError, describeValue } from '@quorate/interface';
-import { checkOptionNames, scaledWaitMs } from '@quorate/interface/internal';
+import { argumentError } from '@quorate/interface';
+import { checkOptionNames, describeValue, scaledWaitMs } from '@quorate/interface/internal';
 import type { Closable } from '@quorate/member';
-import { closable, errorOf } from '@quorate/member/assembly';
-import { closeTimeoutMs, whenReady } from '@quorate/member/internal';
+import { closable, closeTimeoutMs, errorOf, whenReady } from '@quorate/member/internal';
 import type { CallOptions, ReplicaStatus } from '@quorate/replica';
 import { nodeMetrics } from '../metrics/node-metrics.ts';
 import type { NodeContext } from '../node/node-context.ts';

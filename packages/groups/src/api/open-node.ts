@@ -1,8 +1,17 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec } from '@quorate/interface';
-import { codecOf, emitWarning, errorOf, peerUrlOf, startMember, throwLater, urlRulesOf } from '@quorate/member/assembly';
-import type { Platform } from '@quorate/member/assembly';
-import { holdingParts, processWarnings } from '@quorate/member/internal';
+import {
+  codecOf,
+  emitWarning,
+  errorOf,
+  holdingParts,
+  peerUrlOf,
+  processWarnings,
+  startMember,
+  throwLater,
+  urlRulesOf,
+} from '@quorate/member/internal';
+import type { Platform } from '@quorate/member/internal';
 import type { Replica } from '@quorate/replica';
 import { withinMemory } from '../limits/node-limits.ts';
 import type { NodeContext } from '../node/node-context.ts';

@@ -1,7 +1,8 @@
-import { checkCallOptions, checkConsistency, isFailure, resolveOptions } from '@quorate/interface';
+import { isFailure, resolveOptions } from '@quorate/interface';
+import { checkCallOptions, checkConsistency } from '@quorate/interface/internal';
 import type { Consistency, StateMachine } from '@quorate/interface';
-import { errorOf } from '@quorate/member/assembly';
-import { toPromise } from '@quorate/replica';
+import { errorOf } from '@quorate/member/internal';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import type { NodeContext } from '../node/node-context.ts';

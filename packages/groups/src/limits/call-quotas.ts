@@ -1,4 +1,4 @@
-import { createQuota } from '@quorate/replica';
+import { createQuota } from '@quorate/replica/internal';
 import type { Quota, SharedResources } from '@quorate/replica';
 import type { NodeId } from '../identifiers.ts';
 

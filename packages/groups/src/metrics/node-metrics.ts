@@ -1,10 +1,8 @@
-import { createMetrics } from '@quorate/member/assembly';
-import type { MetricSample } from '@quorate/member/assembly';
-import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
 import {
   callSamples,
   certificateSamples,
   changeSamples,
+  createMetrics,
   diskSamples,
   engineSamples,
   memorySamples,
@@ -12,6 +10,8 @@ import {
   repairSamples,
   slownessSamples,
 } from '@quorate/member/internal';
+import type { MetricSample } from '@quorate/member/internal';
+import type { ReplicaCounters, ReplicaStatus } from '@quorate/replica';
 import { sharedUserTime } from '@quorate/replica/internal';
 import { isListed, nodesSeenBy } from '../admin/lookups.ts';
 import { Observations } from '../controller/observations.ts';

@@ -10,7 +10,7 @@ import type {
   StateMachine,
   StoredMember,
 } from '@quorate/interface';
-import type { PlainMachine } from '@quorate/member/assembly';
+import type { PlainMachine } from '@quorate/member/internal';
 import { DirectoryMachine } from '../directory/directory-machine.ts';
 import type { DirectoryView } from '../directory/records.ts';
 import type { GroupId } from '../identifiers.ts';

@@ -1,6 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, StateMachine } from '@quorate/interface';
-import type { PlainMachine } from '@quorate/member/assembly';
+import type { PlainMachine } from '@quorate/member/internal';
 import { isPartitionMachineKey, optionOf } from '../directory/partition-names.ts';
 import type { NodeRuntimeOptions } from '../node/runtime-options.ts';
 import type { ReplicaDescription } from './replica-description.ts';

@@ -1,5 +1,5 @@
 import type { Failure, ReplicaStorage, Storage } from '@quorate/interface';
-import { versionedDiskId } from '@quorate/replica';
+import { versionedDiskId } from '@quorate/replica/internal';
 import type { EngineOwner } from '@quorate/replica/internal';
 import type { HostingContext } from '../node/hosting-context.ts';
 import type { ReplicaDescription } from './replica-description.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { advice, filled } from '@quorate/interface/internal';
-import { inOptionTerms } from '@quorate/member/assembly';
+import { inOptionTerms } from '@quorate/member/internal';
 import { describe, expect, test } from 'vitest';
 import { inNodeTerms } from '../../src/api/node-terms.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { plainMachine } from '@quorate/member/assembly';
+import { plainMachine } from '@quorate/member/internal';
 import { raft } from '@quorate/raft';
 import { propose } from '../../src/directory/propose.ts';
 import { counter, protocols, TestCluster } from '../support/cluster.ts';

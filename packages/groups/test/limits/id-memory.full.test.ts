@@ -1,6 +1,7 @@
 import { raft } from '@quorate/raft';
 import { expect, test } from 'vitest';
-import { resolveNodeOptions, startNode } from '../../src/assembly.ts';
+import { resolveNodeOptions } from '../../src/api/node-options.ts';
+import { startNode } from '../../src/api/open-node.ts';
 import { TestCluster } from '../support/cluster.ts';
 
 const none = { heapBytes: 0, totalBytes: 0 };

@@ -1,6 +1,7 @@
 import { defineState } from '@quorate/member';
 import { expect, test } from 'vitest';
-import { resolveNodeOptions, startNode } from '../../src/assembly.ts';
+import { resolveNodeOptions } from '../../src/api/node-options.ts';
+import { startNode } from '../../src/api/open-node.ts';
 import { TestCluster } from '../support/cluster.ts';
 
 const onHeap = (bytes: number) => ({ heapBytes: bytes, totalBytes: bytes });

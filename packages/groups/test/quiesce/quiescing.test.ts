@@ -1,4 +1,5 @@
-import { configOf, Group } from '@quorate/conformance/core';
+import { Group } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import type { CoreMember, Flight, GroupSetup } from '@quorate/conformance/core';
 import type { LeaseOptions } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';

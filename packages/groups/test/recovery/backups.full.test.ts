@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openGroupBackup } from '../../src/assembly.ts';
+import { openGroupBackup } from '../../src/api/recovery-calls.ts';
 import { protocols, TestCluster } from '../support/cluster.ts';
 import type { ClusterOptions } from '../support/cluster.ts';
 import { backUp, crashWhileSeeding, grown, notes, read, restore, stored, write } from './notes.ts';

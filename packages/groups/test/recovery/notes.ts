@@ -1,6 +1,6 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
-import { openGroupBackup, prepareGroupRestore } from '../../src/assembly.ts';
+import { openGroupBackup, prepareGroupRestore } from '../../src/api/recovery-calls.ts';
 import type { CreateGroupOptions, GroupBackupOptions } from '../../src/index.ts';
 import type { GroupBackupInfo } from '../../src/recovery/backups.ts';
 import type { TestCluster } from '../support/cluster.ts';

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { frameHead, frameTypes, parseFrame } from '../../src/index.ts';
+import { frameTypes, parseFrame } from '../../src/index.ts';
+import { frameHead } from '../../src/network/frame.ts';
 
 const types = fc.constantFrom(frameTypes.core, frameTypes.runtime);
 

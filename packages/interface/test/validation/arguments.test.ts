@@ -1,6 +1,12 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { checkBytes, checkCallback, checkCallOptions, checkConsistency, checkMilliseconds } from '../../src/index.ts';
+import {
+  checkBytes,
+  checkCallback,
+  checkCallOptions,
+  checkConsistency,
+  checkMilliseconds,
+} from '../../src/validation/arguments.ts';
 
 const problemOf = (check: () => void): unknown => {
   try {

@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  createRecorder,
-  HistoryError,
-  historyProblems,
-  registerModel,
-  type RegisterInput,
-  type RegisterOutput,
-} from '../../src/index.ts';
+import { createRecorder, HistoryError, registerModel, type RegisterInput, type RegisterOutput } from '../../src/index.ts';
+import { historyProblems } from '../../src/history/history-problems.ts';
 import { checkHistory } from '../../src/index.ts';
 import { read, write } from '../fixtures/operations.ts';
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
   checkHistory,
-  groupByKeys,
   kvModel,
   registerModel,
   type RegisterInput,
   type RegisterOutput,
   type Operation,
 } from '../../src/index.ts';
+import { groupByKeys } from '../../src/models/group-by-keys.ts';
 import { ConfigurationSet } from '../../src/search/configuration-set.ts';
 import { bothPut, get, put, read, swap, write } from '../fixtures/operations.ts';
 

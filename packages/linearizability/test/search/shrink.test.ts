@@ -1,14 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  checkHistory,
-  explainViolations,
-  forgetOutcome,
-  kvModel,
-  type KvOutput,
-  registerModel,
-  shrinkViolation,
-} from '../../src/index.ts';
+import { checkHistory, explainViolations, kvModel, type KvOutput, registerModel, shrinkViolation } from '../../src/index.ts';
+import { forgetOutcome } from '../../src/history/operation.ts';
 import { checkPartition } from '../../src/search/check.ts';
 import { naiveIsLinearizable } from '../fixtures/naive-check.ts';
 import { get, type KvOperation, put, read, type RegisterOperation, swap, write } from '../fixtures/operations.ts';

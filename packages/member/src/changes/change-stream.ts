@@ -1,6 +1,6 @@
-import { argumentError, checkCallOptions, ConsensusError } from '@quorate/interface';
+import { argumentError, ConsensusError } from '@quorate/interface';
+import { checkCallOptions, checkOptionNames } from '@quorate/interface/internal';
 import type { Index, ReadChoice } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
 import type { CancelSignal } from '@quorate/replica';
 
 /** The options of `watch`, `events` and `whileLeader`. */

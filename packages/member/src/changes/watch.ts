@@ -1,4 +1,4 @@
-import { checkReadLevel } from '@quorate/interface';
+import { checkReadLevel } from '@quorate/interface/internal';
 import type { ReadLevel } from '@quorate/interface';
 import type { WatchOptions } from '../queries/query-types.ts';
 import { answerText } from '../state/plain-machine.ts';

@@ -1,6 +1,6 @@
-import { checkCallback } from '@quorate/interface';
+import { checkCallback } from '@quorate/interface/internal';
 import type { ConsensusError } from '@quorate/interface';
-import { toPromise } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { ExecuteOptions, ReplicaHooks } from '@quorate/replica';
 import { stopperOf } from '../changes/change-stream.ts';
 import type { StopSignalOptions } from '../changes/change-stream.ts';

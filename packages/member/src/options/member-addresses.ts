@@ -1,4 +1,5 @@
-import { at, ConsensusError, describeValue } from '@quorate/interface';
+import { at, ConsensusError } from '@quorate/interface';
+import { describeValue } from '@quorate/interface/internal';
 import type { Transport } from '@quorate/interface';
 import type { ClusterMember } from '../bootstrap/member-ids.ts';
 import { isLoopback, parseMemberUrl, peerSchemes } from './member-url.ts';

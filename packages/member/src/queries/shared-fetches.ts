@@ -1,5 +1,5 @@
 import type { ReadOptions } from '@quorate/client';
-import { checkCallOptions } from '@quorate/interface';
+import { checkCallOptions } from '@quorate/interface/internal';
 
 type Fetch = (options: ReadOptions | undefined) => Promise<Uint8Array>;
 

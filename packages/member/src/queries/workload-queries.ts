@@ -1,4 +1,5 @@
-import { argumentError, describeValue } from '@quorate/interface';
+import { argumentError } from '@quorate/interface';
+import { describeValue } from '@quorate/interface/internal';
 import type { ConsensusError } from '@quorate/interface';
 import { languageErrors } from '../state/mutations/run-mutation.ts';
 import { decodeResult, encodeQuery } from './query-messages.ts';

@@ -1,6 +1,6 @@
-import { failure, invariant, isFailure, lostDataAdvice, noDataAdvice } from '@quorate/interface';
+import { failure, invariant, isFailure, lostDataAdvice } from '@quorate/interface';
+import { advice, noDataAdvice } from '@quorate/interface/internal';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
 import { engineKey } from '@quorate/replica/internal';
 import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
 import { pause, withAsker } from '../bootstrap/ask-to-join.ts';

@@ -1,4 +1,4 @@
-import { describeValue } from '@quorate/interface';
+import { describeValue } from '@quorate/interface/internal';
 import { ObjectSet } from './object-set.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { argumentError, describeValue } from '@quorate/interface';
-import { isError } from '@quorate/interface/internal';
+import { argumentError } from '@quorate/interface';
+import { describeValue, isError } from '@quorate/interface/internal';
 import { type PlainKind, plainProblem } from './plain-data.ts';
 
 export function jsonOf(value: unknown, kind: PlainKind): string {

@@ -1,4 +1,4 @@
-import { checkCallback, checkCallOptions } from '@quorate/interface';
+import { checkCallback, checkCallOptions } from '@quorate/interface/internal';
 import type { ReadReport, Stamp } from '@quorate/interface';
 import type { ExecuteOptions, GapListener, MemberCalls, ReadOptions } from '@quorate/replica';
 import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';

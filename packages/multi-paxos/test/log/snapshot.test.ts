@@ -1,4 +1,4 @@
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import type { Flight } from '@quorate/conformance/core';
 import { encodeConfig, packPayloads, placeEntries } from '@quorate/interface';
 import { expect, test } from 'vitest';

@@ -3,19 +3,16 @@ import { seededRandom } from '@quorate/datadriven';
 import { encodeText, lastOf, packPayloads, payloadBytes, payloadOf, placeEntries } from '@quorate/interface';
 import type { EntryBatch } from '@quorate/interface';
 import {
-  appendBatch,
-  appendEpochs,
   cachedRun,
   collectEntries,
-  compactLog,
   createLog,
   evictPayloads,
   firstCached,
   offsetAfter,
   resetLog,
   tailStart,
-  truncateLog,
 } from '@quorate/replicated-log';
+import { appendBatch, appendEpochs, compactLog, truncateLog } from '@quorate/replicated-log/internal';
 import { expect, test } from 'vitest';
 import { firstConflict, newestWithTermAtMost, termAt, termsUpTo } from '../../src/log/log.ts';
 

@@ -1,4 +1,4 @@
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { configEntry } from '@quorate/replicated-log';
 import { expect, test } from 'vitest';
 import { append, entry, Lone } from '../fixtures/lone.ts';

@@ -1,4 +1,5 @@
-import { describeValue, failure, InvariantViolation, isBytes } from '@quorate/interface';
+import { failure, InvariantViolation, isBytes } from '@quorate/interface';
+import { describeValue, fieldsOf, isPromise, splitCode, withCause } from '@quorate/interface/internal';
 import type {
   AnswerReader,
   ApplySink,
@@ -12,7 +13,6 @@ import type {
   StateMachine,
   Tenure,
 } from '@quorate/interface';
-import { fieldsOf, isPromise, splitCode, withCause } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 

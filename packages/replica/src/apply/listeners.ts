@@ -1,4 +1,4 @@
-import { checkCallback } from '@quorate/interface';
+import { checkCallback } from '@quorate/interface/internal';
 import type { ConsensusError, Index, Stamp } from '@quorate/interface';
 import type { Member } from '../member.ts';
 import type { EventListener, GapListener } from '../replica.ts';

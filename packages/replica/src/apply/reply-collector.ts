@@ -1,4 +1,5 @@
-import { argumentError, checkCallback, describeValue, isBytes } from '@quorate/interface';
+import { argumentError, isBytes } from '@quorate/interface';
+import { checkCallback, describeValue } from '@quorate/interface/internal';
 import type { ApplySink } from '@quorate/interface';
 
 /** Collects the reply and events of the command that is being applied. One instance is reused for all commands. */

@@ -1,6 +1,6 @@
-import { ConsensusError, consensusErrorCodes, encodeText, reportedMethods } from '@quorate/interface';
+import { ConsensusError, consensusErrorCodes, encodeText } from '@quorate/interface';
+import { causeLine, reportedMethods } from '@quorate/interface/internal';
 import type { ClientResults, LinkId, ReadReport, Transport } from '@quorate/interface';
-import { causeLine } from '@quorate/interface/internal';
 import type { AnswerConsumer } from '../reads/reads.ts';
 import type { ReplySink } from '../commands/waiters.ts';
 

@@ -1,4 +1,5 @@
-import { at, ConsensusError, frameHead, frameTypes, isBytes, parseFrame } from '@quorate/interface';
+import { at, ConsensusError, frameTypes, isBytes, parseFrame } from '@quorate/interface';
+import { frameHead, pacedClientVersion, PacedTransport, textOf } from '@quorate/interface/internal';
 import type {
   Admission,
   ClientCommands,
@@ -11,7 +12,6 @@ import type {
   Transport,
   TransportHandlers,
 } from '@quorate/interface';
-import { pacedClientVersion, PacedTransport, textOf } from '@quorate/interface/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';

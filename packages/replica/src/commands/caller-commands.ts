@@ -1,5 +1,5 @@
-import { checkBytes, ConsensusError } from '@quorate/interface';
-import { checkCommandId } from '@quorate/interface/internal';
+import { ConsensusError } from '@quorate/interface';
+import { checkBytes, checkCommandId } from '@quorate/interface/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { CommandId } from '../apply/envelope.ts';

@@ -1,4 +1,4 @@
-import { checkBytes, checkCallback, checkMilliseconds } from '@quorate/interface';
+import { checkBytes, checkCallback, checkMilliseconds } from '@quorate/interface/internal';
 import type { ConsensusError, Tenure } from '@quorate/interface';
 import type { AppliedState } from '../apply/applied-state.ts';
 import { envelopeKinds } from '../apply/envelope.ts';

@@ -1,4 +1,4 @@
-import { noDataAdvice } from '@quorate/interface';
+import { noDataAdvice } from '@quorate/interface/internal';
 import type { Config, MemberId } from '@quorate/interface';
 import type { HandshakeReports } from './compare-incarnations.ts';
 import { memberName } from '../membership/member-name.ts';

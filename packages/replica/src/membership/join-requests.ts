@@ -1,6 +1,6 @@
-import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
+import { encodeConfig, frameTypes } from '@quorate/interface';
+import { frameHead, scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
-import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
 import type { Features } from '../features/features.ts';
 import { missingIncarnations } from '../incarnations/compare-incarnations.ts';

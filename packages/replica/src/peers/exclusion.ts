@@ -1,6 +1,6 @@
-import { failure, noDataAdvice } from '@quorate/interface';
+import { failure } from '@quorate/interface';
+import { advice, noDataAdvice, splitCode } from '@quorate/interface/internal';
 import type { MemberId } from '@quorate/interface';
-import { advice, splitCode } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';

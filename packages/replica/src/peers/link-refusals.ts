@@ -1,8 +1,7 @@
 // The refusals that the refused process acts on. Previews 1 to 5 ignore the fields, so the texts must still match
 // older-releases/refusal-texts.ts.
-import { noDataAdvice } from '@quorate/interface';
+import { advice, noDataAdvice } from '@quorate/interface/internal';
 import type { LinkKind, MemberId } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
 import { type Feature, featureTable } from '../features/feature-table.ts';
 import { withFields } from './refusal-fields.ts';
 

@@ -1,4 +1,5 @@
-import { encodeConfig, frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import { encodeConfig, frameTypes, parseFrame } from '@quorate/interface';
+import { frameHead } from '@quorate/interface/internal';
 import type { Lane, LinkId, LinkProgress, MemberId, RuntimeMessage, Send, TransportHandlers } from '@quorate/interface';
 import type { PeerFeatures } from '../features/features.ts';
 import type { PeerAdmission } from './admission.ts';

@@ -1,4 +1,4 @@
-import { checkReadChoice, checkReadLevel } from '@quorate/interface';
+import { checkReadChoice, checkReadLevel } from '@quorate/interface/internal';
 import type { ReadChoice, ReadLevel } from '@quorate/interface';
 
 /** Validates how a read is to be served, which may be given as a level alone. */

@@ -1,4 +1,5 @@
-import { checkCallback, ConsensusError } from '@quorate/interface';
+import { ConsensusError } from '@quorate/interface';
+import { checkCallback } from '@quorate/interface/internal';
 import type { AnswerStream } from './answer-stream.ts';
 import type { GuardedAnswer } from '../apply/guarded-machine.ts';
 import type { Member } from '../member.ts';

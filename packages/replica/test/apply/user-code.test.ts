@@ -1,4 +1,5 @@
-import { consensusErrorCodes, encodeText, frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import { consensusErrorCodes, encodeText, frameTypes, parseFrame } from '@quorate/interface';
+import { frameHead } from '@quorate/interface/internal';
 import type { ApplySink, SnapshotReader, SnapshotSink, StateMachine, Tenure } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { Cluster, kinds } from '../fixtures/cluster.ts';

@@ -1,4 +1,5 @@
-import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import { frameTypes, parseFrame } from '@quorate/interface';
+import { frameHead } from '@quorate/interface/internal';
 import type { ConsensusErrorCode } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../fixtures/cluster.ts';

@@ -1,4 +1,5 @@
-import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import { frameTypes, parseFrame } from '@quorate/interface';
+import { frameHead } from '@quorate/interface/internal';
 import type { LinkId, MemberId, IncarnationHistory, RuntimeMessage, TransportHandlers } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { PeerAdmission } from '../../src/peers/admission.ts';

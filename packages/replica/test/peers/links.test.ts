@@ -1,4 +1,5 @@
-import { encodeText, frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import { encodeText, frameTypes, parseFrame } from '@quorate/interface';
+import { frameHead } from '@quorate/interface/internal';
 import type { CoreKind, Hello, LinkId, Transport } from '@quorate/interface';
 import { describe, expect, test, vi } from 'vitest';
 import type { Links } from '../../src/peers/links.ts';

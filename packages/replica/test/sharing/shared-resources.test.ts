@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createQuota, defaultReplicaLimits, shareResources } from '../../src/index.ts';
+import { defaultReplicaLimits, shareResources } from '../../src/index.ts';
+import { createQuota } from '../../src/sharing/quota.ts';
 import type { SharedLimits } from '../../src/index.ts';
 import type { Member } from '../../src/member.ts';
 import { JournalBudget } from '../../src/sharing/journal-budget.ts';

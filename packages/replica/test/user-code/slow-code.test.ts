@@ -1,4 +1,5 @@
-import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import { frameTypes, parseFrame } from '@quorate/interface';
+import { frameHead } from '@quorate/interface/internal';
 import type { RuntimeMessage, Stamp, Tenure } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { ClientGuard } from '../../src/index.ts';

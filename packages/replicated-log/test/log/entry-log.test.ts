@@ -2,10 +2,8 @@ import { encodeText, lastOf, packPayloads, placeEntries } from '@quorate/interfa
 import type { EntryBatch } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import {
-  appendBatch,
   cachedRun,
   collectEntries,
-  compactLog,
   createLog,
   epochAt,
   evictPayloads,
@@ -13,8 +11,8 @@ import {
   matchesLog,
   offsetAfter,
   tailStart,
-  truncateLog,
 } from '../../src/index.ts';
+import { appendBatch, compactLog, truncateLog } from '../../src/log/entry-log.ts';
 import type { EntryLog } from '../../src/index.ts';
 
 function entries(first: number, round: number, ...texts: readonly string[]): EntryBatch {

@@ -6,12 +6,11 @@ import {
   onReadReply,
   queueForwarded,
   readDeadline,
-  takeAnswered,
   takeConfirmed,
-  takeForwarded,
   takeRequests,
   takeUnconfirmed,
 } from '../../src/index.ts';
+import { takeAnswered, takeForwarded } from '../../src/reads/read-forwards.ts';
 import type { Reader } from '../../src/index.ts';
 
 const times = { heartbeatMs: 10, electionTimeoutMs: 50 };

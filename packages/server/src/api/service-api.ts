@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import { checkOptionNames } from '@quorate/interface/internal';
-import { isLoopback } from '@quorate/member/assembly';
+import { isLoopback } from '@quorate/member/internal';
 import { sendError } from '../http/bodies.ts';
 import { httpError } from '../http/http-error.ts';
 import {

@@ -6,7 +6,7 @@ import type { StateMachine } from '@quorate/interface';
 import { removeTemporary } from '@quorate/storage-file/internal';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { FlagValues } from '../cli/flag-values.ts';
-import { createMetrics, clusterIdOf, genesisOf, memberId } from '@quorate/member/assembly';
+import { createMetrics, clusterIdOf, genesisOf, memberId } from '@quorate/member/internal';
 import { createLogger } from '../observability/logger.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { CommandError, orThrow, throwProblems } from '../offline/command-error.ts';

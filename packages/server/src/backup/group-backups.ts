@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 import type { CreateGroupOptions, GroupBackupOptions } from '@quorate/groups';
-import { openGroupBackup, prepareGroupRestore } from '@quorate/groups/assembly';
+import { openGroupBackup, prepareGroupRestore } from '@quorate/groups/internal';
 import type { NodeContext } from '@quorate/groups/assembly';
 import { backupEncoder, snapshotChunks } from './backup-format.ts';
 import type { BackupInfo } from './backup-format.ts';

@@ -1,13 +1,12 @@
 import type { Writable } from 'node:stream';
 import type { Placement } from '@quorate/groups';
-import { anyValue, isName, resolvePlacement, untilOf } from '@quorate/groups/assembly';
+import { anyValue, isName, resolvePlacement, untilOf } from '@quorate/groups/internal';
 import { ConsensusError } from '@quorate/interface';
 import { scaledWaitMs } from '@quorate/interface/internal';
-import { toPromise } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
-import type { Shards } from '@quorate/shards/assembly';
+import type { SavedSpace, Shards, SpaceImages } from '@quorate/shards/internal';
 import { checkOptions, SpaceRestore, withoutEffect } from '@quorate/shards/internal';
-import type { SavedSpace, SpaceImages } from '@quorate/shards/internal';
 import type { BackupInfo } from './backup-format.ts';
 import type { BackupStream } from './backup-stream.ts';
 import { onFile, saveTo } from './embedded-backups.ts';

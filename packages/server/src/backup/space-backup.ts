@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { toPromise } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import { definitionFrames, sliceFrame, sliceQuery, slicesOf } from '@quorate/shards/internal';
 import type { Page, RangeImage, SpaceImage, SpaceImages, WidePageReader } from '@quorate/shards/internal';

@@ -1,8 +1,8 @@
 import { createServer } from 'node:net';
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { parseMemberUrl } from '@quorate/member/assembly';
-import type { MachineChecks } from '@quorate/member/assembly';
+import { parseMemberUrl } from '@quorate/member/internal';
+import type { MachineChecks } from '@quorate/member/internal';
 import { listenProblem } from '../http/listen-problem.ts';
 import { findForeignData, foreignData } from './foreign-data.ts';
 

@@ -2,7 +2,7 @@ import type { Client, ReadOptions } from '@quorate/client';
 import { nodeHost } from '@quorate/host/node';
 import * as portable from '@quorate/member';
 import type { Closable, Queries, QueryCalls, StateClient, StateDefinition } from '@quorate/member';
-import { parseMemberUrl, peerSchemes, splitUrls, usage } from '@quorate/member/assembly';
+import { parseMemberUrl, peerSchemes, splitUrls, usage } from '@quorate/member/internal';
 import { tcpTransport } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { usage } from '@quorate/member/assembly';
+import { usage } from '@quorate/member/internal';
 import type { ResolvedOptions } from './member-options.ts';
 
 /**

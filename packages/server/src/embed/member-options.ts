@@ -1,5 +1,5 @@
-import { isWildcard, memberOptionRules, parseMemberUrl, resolveMemberOptions } from '@quorate/member/assembly';
-import type { Definition, MemberDefaults } from '@quorate/member/assembly';
+import { isWildcard, memberOptionRules, parseMemberUrl, resolveMemberOptions } from '@quorate/member/internal';
+import type { Definition, MemberDefaults } from '@quorate/member/internal';
 import type * as portable from '@quorate/member';
 import type { CoreKind, Host, OptionRule, OptionRules, Stamp, Storage, Transport } from '@quorate/interface';
 import { absolutePath } from '@quorate/storage-file/internal';

@@ -1,8 +1,8 @@
 import { isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, Transport } from '@quorate/interface';
-import * as assembly from '@quorate/member/assembly';
-import { inOptionTerms, peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/assembly';
-import type { Platform, UrlRules } from '@quorate/member/assembly';
+import * as assembly from '@quorate/member/internal';
+import { inOptionTerms, peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/internal';
+import type { Platform, UrlRules } from '@quorate/member/internal';
 import { clientLinkBounds, linkBounds } from '@quorate/replica';
 import { preferenceProblems } from '@quorate/replica/internal';
 import { loadTransport } from '../bootstrap/load-parts.ts';

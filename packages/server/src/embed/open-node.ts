@@ -3,8 +3,7 @@ import type { Writable } from 'node:stream';
 import type * as portable from '@quorate/groups';
 import { nodeHost } from '@quorate/host/node';
 import type { SharedStorage } from '@quorate/interface';
-import { usage } from '@quorate/member/assembly';
-import { holdingParts } from '@quorate/member/internal';
+import { holdingParts, usage } from '@quorate/member/internal';
 import type { RecordKinds, ShardNode, SpaceOptions } from '@quorate/shards';
 import { workingDirectory } from '@quorate/storage-file/internal';
 import type { BackupInfo } from '../backup/backup-format.ts';
@@ -98,7 +97,7 @@ export async function openNode<Kinds extends portable.Machines, M = never, Recor
   // The program may call `process.chdir` while the modules load.
   const base = workingDirectory();
   // Loaded on demand, so that a program with plain members starts no slower for it.
-  const { resolveShardNodeOptions, startShardNode } = await import('@quorate/shards/assembly');
+  const { resolveShardNodeOptions, startShardNode } = await import('@quorate/shards/internal');
   const { backupGroup, restoreGroup } = await import('../backup/group-backups.ts');
   const { backupSpaces, restoreSpaces } = await import('../backup/node-backups.ts');
   const resolved = resolveShardNodeOptions(given, platformRules);

@@ -1,8 +1,8 @@
 import type { ClusterMember } from './member-flags.ts';
-import type { MemberUrl } from '@quorate/member/assembly';
+import type { MemberUrl } from '@quorate/member/internal';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
-import { peerSchemes } from '@quorate/member/assembly';
+import { peerSchemes } from '@quorate/member/internal';
 import { readUrls } from './url-flags.ts';
 
 const flag = '--initial-cluster';

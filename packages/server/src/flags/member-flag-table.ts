@@ -1,6 +1,6 @@
 import { storageNames } from '../bootstrap/load-parts.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
-import { defaultHealAfterMs } from '@quorate/member/assembly';
+import { defaultHealAfterMs } from '@quorate/member/internal';
 import { defaultScrubIntervalMs } from '@quorate/replica/internal';
 import type { ServiceDefaults } from '../service/service-definition.ts';
 import { tlsFlags } from './tls-flags.ts';

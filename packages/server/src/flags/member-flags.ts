@@ -1,5 +1,5 @@
 import type { LeaseOptions } from '@quorate/interface';
-import type { ClusterMember } from '@quorate/member/assembly';
+import type { ClusterMember } from '@quorate/member/internal';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagValue } from '../cli/flag-table.ts';
 import type { LogLevel } from '../observability/logger.ts';

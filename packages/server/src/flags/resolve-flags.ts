@@ -1,11 +1,11 @@
 import { leaseProblems } from '@quorate/interface';
 import type { FlagDefinition, FlagValue } from '../cli/flag-table.ts';
 import { flagValues } from '../cli/flag-values.ts';
-import { memberId } from '@quorate/member/assembly';
+import { memberId } from '@quorate/member/internal';
 import { checkSelf, readInitialCluster } from './initial-cluster.ts';
 import type { LogLevel } from '../observability/logger.ts';
 import type { ClusterMember, MemberFlags } from './member-flags.ts';
-import type { MemberUrl } from '@quorate/member/assembly';
+import type { MemberUrl } from '@quorate/member/internal';
 import { buildFolderRefusal, defaultDirectory } from '../bootstrap/data-directory.ts';
 import type { GivenFlags } from '../cli/parse-flags.ts';
 import { configProblem, usageProblem } from '../cli/problem.ts';

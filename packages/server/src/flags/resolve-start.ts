@@ -1,4 +1,4 @@
-import { clusterIdOf } from '@quorate/member/assembly';
+import { clusterIdOf } from '@quorate/member/internal';
 import type { GivenFlags } from '../cli/parse-flags.ts';
 import { resolveFlags } from './resolve-flags.ts';
 import type { FlagSchema, ResolvedFlags } from './resolve-flags.ts';

@@ -1,8 +1,8 @@
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagValue } from '../cli/flag-table.ts';
 import type { CurveOptions, MemberFlags } from './member-flags.ts';
-import { isLoopback, isSecure } from '@quorate/member/assembly';
-import type { MemberUrl } from '@quorate/member/assembly';
+import { isLoopback, isSecure } from '@quorate/member/internal';
+import type { MemberUrl } from '@quorate/member/internal';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
 import type { ServiceDefaults, ServiceParts } from '../service/service-definition.ts';

@@ -1,5 +1,5 @@
-import { isWildcard, parseMemberUrl, peerSchemes } from '@quorate/member/assembly';
-import type { MemberUrl } from '@quorate/member/assembly';
+import { isWildcard, parseMemberUrl, peerSchemes } from '@quorate/member/internal';
+import type { MemberUrl } from '@quorate/member/internal';
 import { configProblem } from '../cli/problem.ts';
 import type { Problem } from '../cli/problem.ts';
 

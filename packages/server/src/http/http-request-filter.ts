@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import type { TLSSocket } from 'node:tls';
 import { checkOptionNames } from '@quorate/interface/internal';
 import type { HttpRequest, HttpResponse } from './http-messages.ts';
-import { isLoopback } from '@quorate/member/assembly';
+import { isLoopback } from '@quorate/member/internal';
 
 /** Which host names and origins an HTTP listener accepts. */
 export interface HttpRequestFilterOptions {

@@ -6,7 +6,7 @@ import { createWarningLog, listenFailure, openPorts, resolveWith } from '@quorat
 import type { PortOpener, TcpAddress } from '@quorate/links';
 import { acceptTls, Certificates } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
-import { isSecure } from '@quorate/member/assembly';
+import { isSecure } from '@quorate/member/internal';
 
 /**
  * The connections that may wait to be accepted, if the system allows that many. A client that finds Node's default of 511 used up tries

@@ -1,6 +1,6 @@
 import type { MemberId } from '@quorate/interface';
-import { memberName, type PendingChange, type ReplicaStatus } from '@quorate/replica';
-import { entriesBetween } from '@quorate/replica/internal';
+import type { PendingChange, ReplicaStatus } from '@quorate/replica';
+import { entriesBetween, memberName } from '@quorate/replica/internal';
 import { peerProgress } from './protocol-state.ts';
 
 /** One member's view of its cluster, as JSON for a status page. */

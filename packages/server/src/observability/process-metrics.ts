@@ -1,9 +1,8 @@
 import type { NodeHost } from '@quorate/host/node';
 import type { Host } from '@quorate/interface';
 import { checkListenerOptionNames } from '@quorate/interface/internal';
-import { createMetrics } from '@quorate/member/assembly';
-import type { MetricSample } from '@quorate/member/assembly';
-import { gauge } from '@quorate/member/internal';
+import { createMetrics, gauge } from '@quorate/member/internal';
+import type { MetricSample } from '@quorate/member/internal';
 import { processMemory } from '../service/process-memory.ts';
 
 /** Returns a collector of process metrics: memory, CPU time and, if the host measures it, event-loop lag. */

@@ -2,7 +2,7 @@ import { at, failure, isFailure, lastOf } from '@quorate/interface';
 import type { EntryBatch, ExpectedIdentity, Failure, Host, Journal, Recovered } from '@quorate/interface';
 import type { SnapshotMeta, SnapshotStore, SnapshotWriter, Storage } from '@quorate/interface';
 import { isCheckpointId } from '@quorate/interface/internal';
-import { withOpenStorage } from '@quorate/member/assembly';
+import { withOpenStorage } from '@quorate/member/internal';
 import { memoryStorage } from '@quorate/storage-memory';
 import { failureOf, must } from '../service/start-failures.ts';
 

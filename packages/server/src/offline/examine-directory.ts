@@ -10,9 +10,16 @@ import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { builtInTargets } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import type { ServiceParts } from '../service/service-definition.ts';
-import { newDiskId, newIncarnationId, readStored, unsupported, withOpenStorage } from '@quorate/member/assembly';
+import {
+  findDamage,
+  newDiskId,
+  newIncarnationId,
+  protocolsOf,
+  readStored,
+  unsupported,
+  withOpenStorage,
+} from '@quorate/member/internal';
 import { nodeHost } from '@quorate/host/node';
-import { findDamage, protocolsOf } from '@quorate/member/internal';
 import { examinedMachine } from './examined-machine.ts';
 
 /** What a member would find if it started from a data directory. */
@@ -114,7 +121,8 @@ async function workingCopy(
   host: Host,
   report: (text: string) => void,
 ): Promise<WorkingCopy | Failure> {
-  const { fileStorage, overlayDisk } = await import('@quorate/storage-file');
+  const { fileStorage } = await import('@quorate/storage-file');
+  const { overlayDisk } = await import('@quorate/storage-file/internal');
   const forgotten = own.storage === undefined ? forgottenParts(directory) : undefined;
   if (forgotten !== undefined) return forgotten;
   const source = (await own.storage?.(directory, host)) ?? fileStorage({ directory, disk: overlayDisk(), host, report });

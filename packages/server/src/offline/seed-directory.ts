@@ -1,7 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { failure, isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Identity, Storage } from '@quorate/interface';
-import { initialSnapshotMark, seedStorage, versionedDiskId } from '@quorate/replica';
+import { seedStorage } from '@quorate/replica';
+import { initialSnapshotMark, versionedDiskId } from '@quorate/replica/internal';
 import type { InitialState } from '@quorate/replica';
 import { loadStorage } from '../bootstrap/load-parts.ts';
 import { protocolOf } from '../parts/own-parts.ts';
@@ -15,7 +16,7 @@ import {
   unfinishedRestore,
   unsupported,
   withOpenStorage,
-} from '@quorate/member/assembly';
+} from '@quorate/member/internal';
 import type { ClusterMember, MemberFlags } from '../flags/member-flags.ts';
 import { nodeHost } from '@quorate/host/node';
 import type { ServiceParts } from '../service/service-definition.ts';

@@ -48,7 +48,8 @@ async function salvage(
 ): Promise<Omit<OpenSalvage, 'spill' | 'close'>> {
   const timing = { heartbeatMs: 100, electionTimeoutMs: 1000 };
   const cores = core === undefined ? await Promise.all(protocolNames.map((name) => builtInCore(name, timing))) : [core];
-  const { fileSharedStorage, overlayDisk } = await import('@quorate/storage-file');
+  const { fileSharedStorage } = await import('@quorate/storage-file');
+  const { overlayDisk } = await import('@quorate/storage-file/internal');
   const host = nodeHost();
   const repairs: string[] = [];
   const survivors = directories.map((directory) => {

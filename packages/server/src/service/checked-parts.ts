@@ -1,6 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Storage, Transport } from '@quorate/interface';
-import { openUrlsOf, readStored } from '@quorate/member/assembly';
+import { openUrlsOf, readStored } from '@quorate/member/internal';
 import { ownerOf } from '../bootstrap/owner-of.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { peerTlsFlagsOf } from '../flags/tls-flags.ts';

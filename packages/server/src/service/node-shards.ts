@@ -1,5 +1,5 @@
 import { invariant } from '@quorate/interface';
-import type { Shards } from '@quorate/shards/assembly';
+import type { Shards } from '@quorate/shards/internal';
 
 /** The parts behind the node of each running service, which its routes for backups need. */
 export const serviceShards: WeakMap<object, Shards> = new WeakMap();

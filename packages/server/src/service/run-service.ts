@@ -1,5 +1,5 @@
 import { resolveOptions } from '@quorate/interface';
-import { usage as usageError } from '@quorate/member/assembly';
+import { usage as usageError } from '@quorate/member/internal';
 import { absolutePath } from '@quorate/storage-file/internal';
 import { backupCommands } from '../backup/backup-commands.ts';
 import { flagHelp, memberNotes } from '../cli/flag-help.ts';

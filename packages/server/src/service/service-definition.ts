@@ -8,7 +8,7 @@ import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { HttpTarget } from '../http/http-request-filter.ts';
 import type { Logger } from '../observability/logger.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
-import type { Metrics } from '@quorate/member/assembly';
+import type { Metrics } from '@quorate/member/internal';
 import type { OfflineCommand } from '../offline/run-command.ts';
 import type { Problem } from '../cli/problem.ts';
 import type { SettingsImporter } from '../cli/settings-importer.ts';

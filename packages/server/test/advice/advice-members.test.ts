@@ -11,7 +11,7 @@ import { tcpTransport } from '@quorate/transport-tcp';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadProtocol, loadStorage } from '../../src/bootstrap/load-parts.ts';
 import { nodeHost, openMember } from '../../src/index.ts';
-import { plainMachine } from '@quorate/member/assembly';
+import { plainMachine } from '@quorate/member/internal';
 import { freePorts } from '../fixtures/member.ts';
 
 // Each test provokes an error in one member of a cluster, follows the error's advice, and checks that the member then serves.

@@ -4,7 +4,9 @@ import { text } from 'node:stream/consumers';
 import { nodeHost } from '@quorate/host/node';
 import type { MemberRequest } from '@quorate/replica';
 import { expect, onTestFinished, test } from 'vitest';
-import { createLogger, createMetrics, httpBackupDownload, openServiceApi, statusPageFiles } from '../../src/service/index.ts';
+import { httpBackupDownload, openServiceApi, statusPageFiles } from '../../src/service/index.ts';
+import { createLogger } from '../../src/observability/logger.ts';
+import { createMetrics } from '@quorate/member/internal';
 import type { ServiceApiOptions, ServiceContext } from '../../src/service/index.ts';
 import { flagsOf } from '../fixtures/flag-runs.ts';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { readJsonFile } from '../../src/service/index.ts';
+import { readJsonFile } from '../../src/cli/json-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-json-file-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ProgressDisplay } from '../../src/service/index.ts';
+import { ProgressDisplay } from '../../src/cli/progress-display.ts';
 
 test.each([
   [false, 'b\nd\nnote\nend\n'],

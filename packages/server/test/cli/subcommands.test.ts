@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseSubcommand } from '../../src/service/index.ts';
+import { parseSubcommand } from '../../src/cli/subcommands.ts';
 
 const seed = { name: 'seed', kind: 'integer', default: '1', help: 'the seed' } as const;
 const program = {

@@ -2,7 +2,7 @@ import { plan } from '@quorate/conformance';
 import { stateMachineSuite } from '@quorate/conformance/state-machine';
 import { encodeText } from '@quorate/interface';
 import { test } from 'vitest';
-import { encodeCommand, plainMachine, wholeState } from '@quorate/member/assembly';
+import { encodeCommand, plainMachine, wholeState } from '@quorate/member/internal';
 import { register } from '../fixtures/register-service.ts';
 
 // The suites run on a known register, so that a failure is not a fault of the state machine.

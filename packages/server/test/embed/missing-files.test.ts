@@ -9,7 +9,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { plainMachine } from '../../../member/src/state/plain-machine.ts';
 import { encodeChecked, parseChecked } from '../../../storage-file/src/format/checked-json.ts';
 import { openMember } from '../../src/index.ts';
-import { examineDirectory } from '../../src/service/index.ts';
+import { examineDirectory } from '../../src/offline/examine-directory.ts';
 
 const state = { name: 'counter', initial: { total: 0 }, apply: (counter, add: number) => (counter.total += add) };
 let root: string;

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { encodeCommand, plainMachine } from '@quorate/member/assembly';
+import { encodeCommand, plainMachine } from '@quorate/member/internal';
 import { fileSharedStorage, fileStorage } from '@quorate/storage-file';
 import { memorySharedStorage, memoryStorage } from '@quorate/storage-memory';
 import { tcpTransport } from '@quorate/transport-tcp';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileStorage, nodeDisk } from '@quorate/storage-file';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { protocolNames, transportNames } from '../../src/bootstrap/load-parts.ts';
-import { clusterIdOf, genesisOf, rememberGenesis, resolveIdentity, withOpenStorage } from '@quorate/member/assembly';
+import { clusterIdOf, genesisOf, rememberGenesis, resolveIdentity, withOpenStorage } from '@quorate/member/internal';
 import { nodeHost } from '@quorate/host/node';
 import { resolveStart } from '../../src/flags/resolve-start.ts';
 import { memberFlagTable } from '../../src/flags/member-flag-table.ts';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { firstStartFlags, type ServiceDefaults } from '../../src/service/index.ts';
+import type { ServiceDefaults } from '../../src/service/index.ts';
+import { firstStartFlags } from '../../src/flags/first-start-flags.ts';
 
 const defaults: ServiceDefaults = {
   listenClientUrls: 'http://127.0.0.1:8500',

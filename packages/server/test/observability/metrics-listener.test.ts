@@ -3,7 +3,7 @@ import { protocolNames, transportNames } from '../../src/bootstrap/load-parts.ts
 import { createLogger } from '../../src/observability/logger.ts';
 import { memberFlagTable } from '../../src/flags/member-flag-table.ts';
 import { openMetricsListener } from '../../src/observability/metrics-listener.ts';
-import { createMetrics } from '@quorate/member/assembly';
+import { createMetrics } from '@quorate/member/internal';
 import { nodeHost } from '@quorate/host/node';
 import { parseFlags } from '../../src/cli/parse-flags.ts';
 import { resolveFlags } from '../../src/flags/resolve-flags.ts';

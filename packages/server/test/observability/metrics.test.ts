@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { processSamples } from '../../src/observability/process-metrics.ts';
-import { createMetrics } from '@quorate/member/assembly';
+import { createMetrics } from '@quorate/member/internal';
 import { nodeHost } from '@quorate/host/node';
 
 test('counters, histograms and readings in the Prometheus text format', () => {

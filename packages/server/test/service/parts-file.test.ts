@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runService } from '../../src/index.ts';
-import { firstStartFlags } from '../../src/service/index.ts';
+import { firstStartFlags } from '../../src/flags/first-start-flags.ts';
 import type { ServiceDefinition, ServiceParts } from '../../src/service/index.ts';
 import { registerService } from '../fixtures/register-service.ts';
 

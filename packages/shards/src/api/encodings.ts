@@ -1,5 +1,6 @@
-import { argumentError, checkBytes, decodeText, describeValue, encodeText } from '@quorate/interface';
-import { encodeCommand } from '@quorate/member/assembly';
+import { argumentError, decodeText, encodeText } from '@quorate/interface';
+import { checkBytes, describeValue } from '@quorate/interface/internal';
+import { encodeCommand } from '@quorate/member/internal';
 import { notApplied } from '../errors.ts';
 import { bytesOf, keyOf } from '../keys.ts';
 import type { Key } from '../keys.ts';

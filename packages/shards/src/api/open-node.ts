@@ -1,10 +1,9 @@
 import { resolveOptions } from '@quorate/interface';
 import type { Failure, OptionRules } from '@quorate/interface';
 import type * as groups from '@quorate/groups';
-import { isName, partitionMachineKey, resolveNodeOptions, startNode } from '@quorate/groups/assembly';
-import type { ResolvedNodeOptions, StartedNode } from '@quorate/groups/assembly';
-import { errorOf } from '@quorate/member/assembly';
-import { holdingParts } from '@quorate/member/internal';
+import { isName, partitionMachineKey, resolveNodeOptions, startNode } from '@quorate/groups/internal';
+import type { ResolvedNodeOptions, StartedNode } from '@quorate/groups/internal';
+import { errorOf, holdingParts } from '@quorate/member/internal';
 import { DurablePartition } from '../engine/durable-partition.ts';
 import { NodeEngine } from '../engine/node-engine.ts';
 import { engineRule } from '../engine/record-engine.ts';

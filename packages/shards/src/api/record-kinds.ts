@@ -1,7 +1,7 @@
-import { decodeText, describeValue, encodeText, isBytes } from '@quorate/interface';
+import { decodeText, encodeText, isBytes } from '@quorate/interface';
+import { describeValue, isPromise } from '@quorate/interface/internal';
 import type { Stamp } from '@quorate/interface';
-import { isPromise } from '@quorate/interface/internal';
-import { plainProblem } from '@quorate/member/assembly';
+import { plainProblem } from '@quorate/member/internal';
 import { endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';
 import type { PartitionView, RecordChange, RecordFunction } from '../partition/record-function.ts';

@@ -1,6 +1,6 @@
 import type { GroupReadOptions } from '@quorate/groups';
-import { anyValue, consistencyOf } from '@quorate/groups/assembly';
-import { toPromise } from '@quorate/replica';
+import { anyValue, consistencyOf } from '@quorate/groups/internal';
+import { toPromise } from '@quorate/replica/internal';
 import type { Page, ReadSettings } from '../calls/reads.ts';
 import { widePages } from '../calls/wide-pages.ts';
 import type { Done } from '../errors.ts';

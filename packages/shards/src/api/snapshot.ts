@@ -1,9 +1,9 @@
-import { argumentError, at, describeValue } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
-import { anyValue, consistencyOf, untilOf } from '@quorate/groups/assembly';
+import { argumentError, at } from '@quorate/interface';
+import { checkOptionNames, describeValue } from '@quorate/interface/internal';
+import { anyValue, consistencyOf, untilOf } from '@quorate/groups/internal';
 import type { Closable } from '@quorate/member';
-import { closable } from '@quorate/member/assembly';
-import { toPromise } from '@quorate/replica';
+import { closable } from '@quorate/member/internal';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import type { Page } from '../calls/reads.ts';
 import { covers, successor } from '../keys.ts';

@@ -1,10 +1,10 @@
-import { argumentError, describeValue } from '@quorate/interface';
+import { argumentError } from '@quorate/interface';
+import { checkOptionNames, describeValue } from '@quorate/interface/internal';
 import type { OptionRule } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
 import type { GroupReadOptions, Placement } from '@quorate/groups';
-import { anyValue, consistencyOf, isName, resolvePlacement, untilOf } from '@quorate/groups/assembly';
+import { anyValue, consistencyOf, isName, resolvePlacement, untilOf } from '@quorate/groups/internal';
 import type { SpaceRecord } from '@quorate/groups/assembly';
-import { toPromise } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import { finalError, notApplied } from '../errors.ts';
 import type { Shards } from '../start-shards.ts';

@@ -1,7 +1,7 @@
 import { argumentError } from '@quorate/interface';
 import type { GroupInfo, Placement } from '@quorate/groups';
 import type { SpaceRecord } from '@quorate/groups/assembly';
-import { plainProblem } from '@quorate/member/assembly';
+import { plainProblem } from '@quorate/member/internal';
 import type { PartitionReport } from '../calls/space-admin.ts';
 import { notApplied } from '../errors.ts';
 import { maxSettingsLength } from '../limits.ts';

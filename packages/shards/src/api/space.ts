@@ -1,7 +1,7 @@
 import { callOptionNames, checkOptionNames } from '@quorate/interface/internal';
 import type { GroupReadOptions, Placement } from '@quorate/groups';
-import { anyValue, consistencyOf, resolvePlacement, untilOf } from '@quorate/groups/assembly';
-import { toPromise } from '@quorate/replica';
+import { anyValue, consistencyOf, resolvePlacement, untilOf } from '@quorate/groups/internal';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import type { PartitionReport } from '../calls/space-admin.ts';
 import { finalError } from '../errors.ts';

@@ -1,8 +1,9 @@
-import { argumentError, at, ConsensusError, decodeText, describeValue } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
-import { untilOf } from '@quorate/groups/assembly';
+import { argumentError, at, ConsensusError, decodeText } from '@quorate/interface';
+import { checkOptionNames, describeValue } from '@quorate/interface/internal';
+import { untilOf } from '@quorate/groups/internal';
 import type { SpaceId, Until } from '@quorate/groups/assembly';
-import { defaultReplicaLimits, toPromise } from '@quorate/replica';
+import { defaultReplicaLimits } from '@quorate/replica';
+import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import { notApplied } from '../errors.ts';
 import type { StepResult } from '../format/fields.ts';

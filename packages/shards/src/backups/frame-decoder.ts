@@ -1,5 +1,5 @@
 import { at, decodeText } from '@quorate/interface';
-import { isName, resolvePlacement } from '@quorate/groups/assembly';
+import { isName, resolvePlacement } from '@quorate/groups/internal';
 import { ByteReader } from '../format/byte-streams.ts';
 import type { Slice } from '../format/commands.ts';
 import { readEntry } from '../format/fields.ts';

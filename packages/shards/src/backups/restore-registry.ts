@@ -1,4 +1,5 @@
-import { Alarm, propose } from '@quorate/groups/assembly';
+import { Alarm } from '@quorate/interface/internal';
+import { propose } from '@quorate/groups/internal';
 import type { NodeContext } from '@quorate/groups/assembly';
 
 /** The directory's leader abandons a restore whose node it has not reached for so many election timeouts. */

@@ -1,6 +1,7 @@
 import { at, ConsensusError, invariant } from '@quorate/interface';
-import { catchUp, olderNodes, partitionMachineKey, propose } from '@quorate/groups/assembly';
-import type { DirectoryCommand, GroupId, SpaceId, Until } from '@quorate/groups/assembly';
+import { catchUp, olderNodes, partitionMachineKey, propose } from '@quorate/groups/internal';
+import type { GroupId, SpaceId, Until } from '@quorate/groups/assembly';
+import type { DirectoryCommand } from '@quorate/groups/internal';
 import { notApplied, stopped } from '../errors.ts';
 import type { Done } from '../errors.ts';
 import type { Slice } from '../format/commands.ts';

@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
-import { joinCallbacks } from '@quorate/groups/assembly';
+import { joinCallbacks } from '@quorate/groups/internal';
 import type { SpaceId, Until } from '@quorate/groups/assembly';
 import { finalError } from '../errors.ts';
 import type { Done } from '../errors.ts';

@@ -1,7 +1,8 @@
 import { ConsensusError } from '@quorate/interface';
 import type { GroupInfo } from '@quorate/groups';
-import { catchUp, joinCallbacks, partitionMachineKey, propose } from '@quorate/groups/assembly';
-import type { DirectoryCommand, PartitionRecord, SpaceId, SpaceRecord, Until } from '@quorate/groups/assembly';
+import { catchUp, joinCallbacks, partitionMachineKey, propose } from '@quorate/groups/internal';
+import type { PartitionRecord, SpaceId, SpaceRecord, Until } from '@quorate/groups/assembly';
+import type { DirectoryCommand } from '@quorate/groups/internal';
 import { RestoreRegistry } from '../backups/restore-registry.ts';
 import { finalError, notApplied } from '../errors.ts';
 import type { Done } from '../errors.ts';

@@ -1,4 +1,5 @@
-import { Alarm, propose } from '@quorate/groups/assembly';
+import { Alarm } from '@quorate/interface/internal';
+import { propose } from '@quorate/groups/internal';
 import type { RoutingContext } from '../routing/routing-context.ts';
 
 /** A full node has room again at this share of its quota, so that it does not change back and forth with each write. */

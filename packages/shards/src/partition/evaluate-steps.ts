@@ -1,6 +1,6 @@
-import { describeValue, encodeText } from '@quorate/interface';
+import { encodeText } from '@quorate/interface';
+import { describeValue, isError } from '@quorate/interface/internal';
 import type { Stamp } from '@quorate/interface';
-import { isError } from '@quorate/interface/internal';
 import { isStackOverflow } from '@quorate/member/internal';
 import type { Work } from '../format/commands.ts';
 import { intermediateVersion } from '../format/fields.ts';

@@ -1,5 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
-import { Alarm, partitionName } from '@quorate/groups/assembly';
+import { Alarm } from '@quorate/interface/internal';
+import { partitionName } from '@quorate/groups/internal';
 import type { GroupId, NodeContext, Until } from '@quorate/groups/assembly';
 import { gaveUp, stopped } from '../errors.ts';
 import { encodeLogEntry } from '../format/commands.ts';

@@ -1,6 +1,6 @@
 import type { ConsensusError } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
-import { joinCallbacks, partitionName } from '@quorate/groups/assembly';
+import { joinCallbacks, partitionName } from '@quorate/groups/internal';
 import type { GroupId, NodeContext, NodeId, SpaceRecord, Until } from '@quorate/groups/assembly';
 import { notApplied } from '../errors.ts';
 import type { Done } from '../errors.ts';

@@ -1,6 +1,6 @@
 import type { ConsensusError } from '@quorate/interface';
 import { scaledWaitMs, textOf } from '@quorate/interface/internal';
-import { catchUp, olderNodes, partitionName } from '@quorate/groups/assembly';
+import { catchUp, olderNodes, partitionName } from '@quorate/groups/internal';
 import type { GroupId, NodeId, SpaceId, SpaceRecord, Until } from '@quorate/groups/assembly';
 import { finalError, notApplied } from '../errors.ts';
 import type { Done } from '../errors.ts';

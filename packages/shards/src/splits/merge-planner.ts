@@ -1,4 +1,5 @@
-import { Alarm, isResizing, neighborsOf, propose } from '@quorate/groups/assembly';
+import { Alarm } from '@quorate/interface/internal';
+import { isResizing, neighborsOf, propose } from '@quorate/groups/internal';
 import type { HostedReplica, PartitionRecord } from '@quorate/groups/assembly';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';

@@ -1,5 +1,7 @@
-import { Alarm, propose } from '@quorate/groups/assembly';
-import type { DirectoryCommand, GroupId, HostedReplica, PartitionRecord } from '@quorate/groups/assembly';
+import { Alarm } from '@quorate/interface/internal';
+import { propose } from '@quorate/groups/internal';
+import type { GroupId, HostedReplica, PartitionRecord } from '@quorate/groups/assembly';
+import type { DirectoryCommand } from '@quorate/groups/internal';
 import type { Command } from '../format/commands.ts';
 import type { Handover } from '../format/fields.ts';
 import { endOfKeys } from '../keys.ts';

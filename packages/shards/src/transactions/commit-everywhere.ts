@@ -1,4 +1,4 @@
-import { joinCallbacks } from '@quorate/groups/assembly';
+import { joinCallbacks } from '@quorate/groups/internal';
 import type { GroupId } from '@quorate/groups/assembly';
 import type { TransactionId } from '../format/fields.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';

@@ -1,5 +1,5 @@
 import { at } from '@quorate/interface';
-import { joinCallbacks } from '@quorate/groups/assembly';
+import { joinCallbacks } from '@quorate/groups/internal';
 import type { KeyStep, StepResult } from '../format/fields.ts';
 import type { StepFailure } from '../format/replies.ts';
 import type { SpaceKey } from '../routing/range-table.ts';

@@ -1,4 +1,5 @@
-import { Alarm, joinCallbacks } from '@quorate/groups/assembly';
+import { Alarm } from '@quorate/interface/internal';
+import { joinCallbacks } from '@quorate/groups/internal';
 import type { GroupId, HostedReplica } from '@quorate/groups/assembly';
 import type { TransactionId } from '../format/fields.ts';
 import type { PartitionMachine } from '../partition/partition-machine.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { TestCluster } from '../../../../tests/support/node-cluster.ts';
-import { resolveShardNodeOptions, startShardNode } from '../../src/assembly.ts';
+import { resolveShardNodeOptions, startShardNode } from '../../src/api/open-node.ts';
 import { account, all, isSettled, keyAt, scripted, states } from '../support/cluster.ts';
 import { ModelDisk } from '../support/disk-partition.ts';
 

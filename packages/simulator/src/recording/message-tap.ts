@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import { decodeMemberFrame } from '@quorate/replica';
+import { decodeMemberFrame } from '@quorate/replica/internal';
 import type { MemberFrame } from '@quorate/replica';
 import type { SimMember } from '../cluster/sim-member.ts';
 import { FrameSlab } from '../network/endpoint.ts';

@@ -1,7 +1,8 @@
 import { crc32 } from '@quorate/interface';
 import type { Disk, Host } from '@quorate/interface';
 import { expect, it } from 'vitest';
-import { createRandomSource, referencePlan, SimMedium, VirtualTime } from '../../src/index.ts';
+import { createRandomSource, SimMedium, VirtualTime } from '../../src/index.ts';
+import { referencePlan } from '../../src/plan/draw-plan.ts';
 import { platformRules, withoutWindows, withWindows } from '../../src/internal.ts';
 
 const denied = { code: 'E_DISK_ACCESS' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleEntries, sampleIdentity } from '@quorate/conformance/storage';
+import { sampleEntries, sampleIdentity } from '@quorate/conformance/internal';
 import type { JournalBatch, IncarnationHistory, Storage } from '@quorate/interface';
 import { fileStorage } from '../../src/index.ts';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';

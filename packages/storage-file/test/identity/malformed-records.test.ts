@@ -1,4 +1,4 @@
-import { sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
+import { sampleIdentity, sampleMeta } from '@quorate/conformance/internal';
 import type { Failure, SnapshotWriter } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import { seeded, SimDisk } from '../fixtures/sim-disk.ts';

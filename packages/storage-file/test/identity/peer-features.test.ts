@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleIdentity } from '@quorate/conformance/storage';
+import { sampleIdentity } from '@quorate/conformance/internal';
 import type { Identity } from '@quorate/interface';
 import { fileStorage } from '../../src/index.ts';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { sampleEntries } from '@quorate/conformance/storage';
+import { sampleEntries } from '@quorate/conformance/internal';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';
 import { openNow, simJournal } from '../fixtures/subject.ts';
 

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { crc32, isFailure } from '@quorate/interface';
 import type { Disk, Failure } from '@quorate/interface';
-import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
+import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/internal';
 import { createFileSnapshots } from '../../src/snapshots/file-snapshots.ts';
 import { fileStorage, nodeDisk } from '../../src/index.ts';
 import { CpuWait } from '../../src/node/cpu-wait.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { crc32, isFailure } from '@quorate/interface';
 import type { Failure, Identity, Recovered, SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
-import { sampleEntries as entries, sampleIdentity as expected, sampleMeta } from '@quorate/conformance/storage';
+import { sampleEntries as entries, sampleIdentity as expected, sampleMeta } from '@quorate/conformance/internal';
 import { fileStorage, nodeDisk } from '../../src/index.ts';
 import type { NodeDiskOptions } from '../../src/index.ts';
 import { nodeHost as host } from '../fixtures/node-host.ts';

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
+import { sampleEntries, sampleIdentity, sampleMeta } from '@quorate/conformance/internal';
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, Recovered } from '@quorate/interface';
 import { refuse } from '../../../../tests/support/refuse-files.ts';

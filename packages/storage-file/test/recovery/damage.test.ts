@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sampleEntries as entries, type JournalModel } from '@quorate/conformance/storage';
+import { sampleEntries as entries, type JournalModel } from '@quorate/conformance/internal';
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, Recovered } from '@quorate/interface';
 import { readHeader, writeHeader, writeMark } from '../../src/format/batch-format.ts';

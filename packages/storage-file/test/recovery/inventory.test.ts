@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleIdentity } from '@quorate/conformance/storage';
+import { sampleIdentity } from '@quorate/conformance/internal';
 import { noops } from '@quorate/interface';
 import { fileSharedStorage, fileStorage } from '../../src/index.ts';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sampleEntries as entries } from '@quorate/conformance/storage';
+import { sampleEntries as entries } from '@quorate/conformance/internal';
 import { isFailure } from '@quorate/interface';
 import { observe } from '../fixtures/observe.ts';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';

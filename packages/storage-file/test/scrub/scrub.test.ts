@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { sampleEntries as entries, sampleIdentity, sampleMeta, textsOf } from '@quorate/conformance/storage';
+import { sampleEntries as entries, sampleIdentity, sampleMeta, textsOf } from '@quorate/conformance/internal';
 import { crc32, failure, isFailure } from '@quorate/interface';
 import type { Failure, Journal, JournalBatch, ScrubEvent, SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
 import { headerBytes, readHeader, writeHeader, writeMark } from '../../src/format/batch-format.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sampleEntries as entries, textsOf } from '@quorate/conformance/storage';
+import { sampleEntries as entries, textsOf } from '@quorate/conformance/internal';
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, Journal, JournalBatch, Recovered, SharedStorage } from '@quorate/interface';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';

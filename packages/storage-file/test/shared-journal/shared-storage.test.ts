@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { sampleEntries as entries, sampleIdentity, sampleMeta } from '@quorate/conformance/storage';
+import { sampleEntries as entries, sampleIdentity, sampleMeta } from '@quorate/conformance/internal';
 import { crc32, isFailure } from '@quorate/interface';
 import type { Failure, Identity, Recovered, SharedStorage, SnapshotStore, SnapshotWriter, Storage } from '@quorate/interface';
 import { encodeChecked, parseChecked } from '../../src/format/checked-json.ts';

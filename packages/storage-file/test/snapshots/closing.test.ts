@@ -1,4 +1,4 @@
-import { sampleMeta } from '@quorate/conformance/storage';
+import { sampleMeta } from '@quorate/conformance/internal';
 import { isFailure } from '@quorate/interface';
 import type { Failure, SharedStorage, SnapshotWriter } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';

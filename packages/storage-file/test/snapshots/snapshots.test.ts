@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { crc32, failure, isFailure } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
 import { createFileSnapshots } from '../../src/snapshots/file-snapshots.ts';
-import { sampleMeta as meta } from '@quorate/conformance/storage';
+import { sampleMeta as meta } from '@quorate/conformance/internal';
 import { SimDisk, seeded } from '../fixtures/sim-disk.ts';
 
 const directory = 'data/snapshots';

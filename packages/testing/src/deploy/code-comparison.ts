@@ -1,7 +1,7 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
-import { encodeCommand, plainMachine } from '@quorate/member/assembly';
-import type { PlainMachine } from '@quorate/member/assembly';
+import { encodeCommand, plainMachine } from '@quorate/member/internal';
+import type { PlainMachine } from '@quorate/member/internal';
 import { firstDifference, valueText } from '../fuzz/failure/value-text.ts';
 import type { AnyState } from './deploy-options.ts';
 

@@ -1,8 +1,7 @@
 import { argumentError } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
-import { emitWarning } from '@quorate/member/assembly';
-import { commandTypesOf } from '@quorate/member/internal';
+import { commandTypesOf, emitWarning } from '@quorate/member/internal';
 import type { Plan, Violation } from '@quorate/simulator';
 import { FuzzError } from './failure/fuzz-error.ts';
 import { replayToken } from './failure/replay-token.ts';

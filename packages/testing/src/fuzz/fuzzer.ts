@@ -1,9 +1,9 @@
 import { at, crc32, encodeText } from '@quorate/interface';
 import type { Crc32 } from '@quorate/interface';
-import { wholeState } from '@quorate/member/assembly';
-import { referencePlan, simulate } from '@quorate/simulator';
+import { wholeState } from '@quorate/member/internal';
+import { simulate } from '@quorate/simulator';
+import { referencePlan, withWindows } from '@quorate/simulator/internal';
 import type { Observer, Plan, SimulationContext, SimulationResult } from '@quorate/simulator';
-import { withWindows } from '@quorate/simulator/internal';
 import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import { FuzzRun } from './checks/fuzz-run.ts';
 import { noop, numbered } from './checks/numbered-machine.ts';

@@ -1,7 +1,7 @@
 import { resolveOptions } from '@quorate/interface';
 import type { CoreKind, OptionTable, OptionTest } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
-import { resolveDefinition } from '@quorate/member/assembly';
+import { resolveDefinition } from '@quorate/member/internal';
 import { faultKinds } from '@quorate/simulator';
 import type { StateMachineFactory } from '../engines/machine-factory.ts';
 import type { FuzzOptions, FuzzProtocol } from './options.ts';

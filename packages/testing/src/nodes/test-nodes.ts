@@ -1,9 +1,9 @@
 import { at, resolveOptions } from '@quorate/interface';
 import type { CoreKind, OptionTable } from '@quorate/interface';
-import { closable } from '@quorate/member/assembly';
+import { closable } from '@quorate/member/internal';
 import { raft } from '@quorate/raft';
-import { createRandomSource, drawKinds } from '@quorate/simulator';
-import { VirtualNodes } from '@quorate/simulator/internal';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds, VirtualNodes } from '@quorate/simulator/internal';
 import { ClusterControls } from '../cluster/cluster-controls.ts';
 import type { MemberName } from '../cluster/cluster-types.ts';
 import { callMsRule, usage } from '../cluster/options.ts';

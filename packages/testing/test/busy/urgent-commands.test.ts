@@ -3,7 +3,7 @@ import { decodeText, encodeText } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import { openMember } from '@quorate/member';
 import type { Member, MemberOptions } from '@quorate/member';
-import { plainMachine } from '@quorate/member/assembly';
+import { plainMachine } from '@quorate/member/internal';
 import { describe, expect, test } from 'vitest';
 import { testCluster } from '../../src/index.ts';
 import { book, cores, outcomes, shop, times } from './shop.ts';

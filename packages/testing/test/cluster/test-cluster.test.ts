@@ -1,5 +1,5 @@
 import type { CoreKind, StateMachine } from '@quorate/interface';
-import { plainMachine, encodeCommand, decodeReply } from '@quorate/member/assembly';
+import { plainMachine, encodeCommand, decodeReply } from '@quorate/member/internal';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
 import { zab } from '@quorate/zab';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { fuzz } from '../../src/index.ts';
 import type { FuzzProtocol } from '../../src/index.ts';
 import { blamedOnCore } from '../../src/internal.ts';
-import { Fuzzer } from '../../src/seeds.ts';
+import { Fuzzer } from '../../src/fuzz/fuzzer.ts';
 
 const counter = {
   state: { name: 'counter', initial: { total: 0 }, apply: (state: { total: number }) => (state.total += 1) },

@@ -1,4 +1,4 @@
-import { referencePlan } from '@quorate/simulator';
+import { referencePlan } from '@quorate/simulator/internal';
 import type { Action, FaultKind, Plan } from '@quorate/simulator';
 import { describe, expect, test } from 'vitest';
 import { shrinkPlan } from '../../src/fuzz/shrink/shrink-plan.ts';

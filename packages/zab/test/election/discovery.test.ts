@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Lone, recoveredLog, vote } from '../fixtures/lone.ts';
-import { serverStates } from '../../src/index.ts';
+import { serverStates } from '../../src/messages.ts';
 
 test('a follower says CEPOCH first, in lane log, with the epoch that it accepted', () => {
   const lone = new Lone({ recovered: recoveredLog([1, 2], { accepted: 4, current: 2 }) });

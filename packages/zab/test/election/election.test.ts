@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { serverStates } from '../../src/index.ts';
+import { serverStates } from '../../src/messages.ts';
 import { Lone, recoveredLog, vote } from '../fixtures/lone.ts';
 
 const { following, leading, looking } = serverStates;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { serverStates } from '../../src/index.ts';
+import { serverStates } from '../../src/messages.ts';
 import { Lone, vote } from '../fixtures/lone.ts';
 
 const without = (ids: readonly number[], leader: number, round: number) => ({ ...vote(leader, round), excluded: { ids } });

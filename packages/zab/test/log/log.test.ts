@@ -1,17 +1,6 @@
 import { lastOf } from '@quorate/interface';
-import {
-  appendBatch,
-  appendEpochs,
-  cachedRun,
-  collectEntries,
-  compactLog,
-  createLog,
-  epochAt,
-  evictPayloads,
-  firstCached,
-  resetLog,
-  truncateLog,
-} from '@quorate/replicated-log';
+import { cachedRun, collectEntries, createLog, epochAt, evictPayloads, firstCached, resetLog } from '@quorate/replicated-log';
+import { appendBatch, appendEpochs, compactLog, truncateLog } from '@quorate/replicated-log/internal';
 import type { EntryLog } from '@quorate/replicated-log';
 import { expect, test } from 'vitest';
 import { firstIndexOf, indexOf, predecessorOf, zxidAt } from '../../src/log/log.ts';

@@ -1,4 +1,4 @@
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { expect, test } from 'vitest';
 import { Lone, vote } from '../fixtures/lone.ts';
 

@@ -1,4 +1,4 @@
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { configEntry } from '@quorate/replicated-log';
 import { expect, test } from 'vitest';
 import { entry, Lone, proposal, recoveredLog } from '../fixtures/lone.ts';

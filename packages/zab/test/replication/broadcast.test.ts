@@ -1,8 +1,8 @@
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { expect, test } from 'vitest';
 import { followerOf, leaderOf } from '../fixtures/broadcasting.ts';
 import { entry, Lone, metaOf, proposal, recoveredLog, vote } from '../fixtures/lone.ts';
-import { serverStates } from '../../src/index.ts';
+import { serverStates } from '../../src/messages.ts';
 
 test('zxids follow each other from counter 1 on, and PROPOSE leaves while the own write is under way', () => {
   const lone = leaderOf();

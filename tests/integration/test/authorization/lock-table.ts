@@ -1,5 +1,6 @@
 import { lockCommandCodec } from '@quorate/codec-protobuf/lock';
-import { lockCommands, lockQueries, sessionKeyCommands } from '@quorate/lock/state-machine';
+import { lockCommands } from '@quorate/lock/state-machine';
+import { lockQueries, sessionKeyCommands } from '@quorate/lock/internal';
 import { nodeLockCommand } from '../../../../apps/lock/src/machine/znodes/node-lock-commands.ts';
 import { administrator, everyone, nobody, owner, users, type CallerName } from './table.ts';
 

@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
 import { UserRequest } from '@quorate/codec-protobuf/etcd';
-import { Method, replyStatus, renewCommand, Status, withMethod } from '@quorate/kv/state-machine';
+import { Method, replyStatus, Status, withMethod } from '@quorate/kv/state-machine';
+import { renewCommand } from '@quorate/kv/internal';
 import { freePorts } from '@quorate/processes';
 import { connect } from '@quorate/server';
 import { assert, expect, onTestFinished, vi } from 'vitest';

@@ -1,4 +1,5 @@
-import { configOf, Group } from '@quorate/conformance/core';
+import { Group } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import type { Flight } from '@quorate/conformance/core';
 import type { CoreKind, LeaseOptions, MemberId, ReadResult } from '@quorate/interface';
 import { multiPaxos } from '@quorate/multi-paxos';

@@ -1,5 +1,6 @@
 import type { CoreKind } from '@quorate/interface';
-import { decodeLockReply, lockCommands, lockQueries, lockStateMachine, type LockEvent } from '@quorate/lock/state-machine';
+import { decodeLockReply, lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
+import { lockQueries, type LockEvent } from '@quorate/lock/internal';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
 import { type Member, nodeHost, openMember } from '@quorate/server';

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { resolveNodeOptions, startNode } from '../../../../packages/groups/src/assembly.ts';
+import { resolveNodeOptions } from '../../../../packages/groups/src/api/node-options.ts';
+import { startNode } from '../../../../packages/groups/src/api/open-node.ts';
 import type { Host } from '../../../../packages/interface/src/index.ts';
 import type { Space, ShardNode } from '../../../../packages/shards/src/index.ts';
 import { memorySharedStorage } from '../../../../packages/storage-memory/src/index.ts';

@@ -2,7 +2,8 @@ import { protobufCodec, runtimeCodec } from '@quorate/codec-protobuf';
 import { PutRequest } from '@quorate/codec-protobuf/etcd';
 import { at, type CoreKind, crc32, encodeText, invariant } from '@quorate/interface';
 import { kvStateMachine, Method } from '@quorate/kv/state-machine';
-import { type Assembly, referencePlan, type SimulationContext, simulate } from '@quorate/simulator';
+import { type Assembly, type SimulationContext, simulate } from '@quorate/simulator';
+import { referencePlan } from '@quorate/simulator/internal';
 import { fileStorage } from '@quorate/storage-file';
 import type { Cut, Partition } from './partitions.ts';
 

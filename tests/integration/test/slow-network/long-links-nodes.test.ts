@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openGroupBackup } from '../../../../packages/groups/src/assembly.ts';
+import { openGroupBackup } from '../../../../packages/groups/src/api/recovery-calls.ts';
 import { takeSnapshot } from '../../../../packages/server/src/backup/node-backups.ts';
 import { spaceBackup } from '../../../../packages/server/src/backup/space-backup.ts';
 import type { Shards } from '../../../../packages/shards/src/start-shards.ts';

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { memberOptionRules } from '@quorate/member/assembly';
+import { memberOptionRules } from '@quorate/member/internal';
 import { defaultReplicaLimits } from '@quorate/replica';
 import { openNode } from '@quorate/shards';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';

@@ -1,6 +1,6 @@
 import { LeaseGrantRequest, PutRequest } from '@quorate/codec-protobuf/etcd';
 import { openNode } from '../../../../packages/groups/src/index.ts';
-import { healthStateMachine, type Command } from '@quorate/health/agent';
+import { healthStateMachine, type Command } from '@quorate/health/internal';
 import type { StateMachine } from '@quorate/interface';
 import { decodeLockReply, lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
 import { raft } from '@quorate/raft';

@@ -1,6 +1,7 @@
-import { healthStateMachine, type Command } from '@quorate/health/agent';
+import { healthStateMachine, type Command } from '@quorate/health/internal';
 import type { CoreKind, StateMachine, Tenure } from '@quorate/interface';
-import { decodeLockReply, lockCommands, lockQueries, lockStateMachine } from '@quorate/lock/state-machine';
+import { decodeLockReply, lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
+import { lockQueries } from '@quorate/lock/internal';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
 import { testCluster } from '@quorate/testing';

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { configOf } from '@quorate/conformance/core';
+import { configOf } from '@quorate/conformance/internal';
 import { crc32, emptyRecovered, packPayloads } from '@quorate/interface';
 import type { Core, CoreInput, CoreKind, CoreLimits, Payloads } from '@quorate/interface';
 import { must } from './must.ts';

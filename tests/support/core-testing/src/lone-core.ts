@@ -1,4 +1,4 @@
-import { configOf, generousLimits, textRun } from '@quorate/conformance/core';
+import { configOf, generousLimits, textRun } from '@quorate/conformance/internal';
 import type { Config, Core, CoreInput, CoreKind, CoreLimits, Effects, EntryBatch, Lane, Recovered } from '@quorate/interface';
 import { emptyRecovered } from '@quorate/interface';
 

@@ -4,20 +4,16 @@
  * @packageDocumentation
  */
 
+export { etcdctl, startCluster, startEtcd, startLockEnsemble, startZooKeeper } from '@quorate/bench/processes';
 export {
   connectEtcd,
   createUnaryCaller,
   EtcdError,
-  etcdctl,
   fourLetterWord,
   freePorts,
   hasProgram,
-  startCluster,
-  startEtcd,
-  startLockEnsemble,
   startMember,
-  startZooKeeper,
-} from '@quorate/bench/processes';
+} from '@quorate/bench/internal';
 export type {
   ClusterPlan,
   CompareAndPut,
@@ -33,9 +29,9 @@ export type {
   MemberPlan,
   MemberProcess,
   ReadOptions,
-  UnaryCaller,
   ZooKeeperOptions,
 } from '@quorate/bench/processes';
+export type { UnaryCaller } from '@quorate/bench/internal';
 export { createAuthority } from './authority.ts';
 export type { Authority, IssuedFiles } from './authority.ts';
 export { startHealthCluster } from './health-cluster.ts';

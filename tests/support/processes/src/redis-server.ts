@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
-import { freePorts } from '@quorate/bench/processes';
+import { freePorts } from '@quorate/bench/internal';
 import type { IssuedFiles } from './authority.ts';
 
 /** The options of {@link startRedis}. */

@@ -1,6 +1,12 @@
 import type { ConsensusError, StateMachine } from '@quorate/interface';
-import { decodeReply, encodeCommand, plainMachine } from '@quorate/member/assembly';
-import { decodeResult, encodeWorkloadQuery, isQueryRefused } from '@quorate/member/internal';
+import {
+  decodeReply,
+  decodeResult,
+  encodeCommand,
+  encodeWorkloadQuery,
+  isQueryRefused,
+  plainMachine,
+} from '@quorate/member/internal';
 import type { DrawArguments, StateMachineWorkload, StateWorkload } from '../../config/bench-config.ts';
 import { shown } from '../../config/check-config.ts';
 import { checkedPart } from '../../config/create-parts.ts';

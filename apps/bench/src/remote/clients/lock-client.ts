@@ -1,6 +1,7 @@
 import http from 'node:http';
 import https from 'node:https';
-import { decodeLockReply, lockCommands, lockQueries, refusalOf } from '@quorate/lock/state-machine';
+import { decodeLockReply, lockCommands, refusalOf } from '@quorate/lock/state-machine';
+import { lockQueries } from '@quorate/lock/internal';
 import { reasonOf } from '../remote-load.ts';
 import type { ClusterAccess } from '../remote-load.ts';
 import { Balancer, Unreachable } from './balancer.ts';

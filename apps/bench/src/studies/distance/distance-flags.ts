@@ -1,4 +1,4 @@
-import { flagValues } from '@quorate/server/service';
+import { flagValues } from '@quorate/server/internal';
 import type { FlagDefinition, FlagValue } from '@quorate/server/service';
 
 type Values = ReadonlyMap<string, FlagValue>;

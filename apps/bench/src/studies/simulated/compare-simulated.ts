@@ -1,4 +1,5 @@
-import { drawKinds, createRandomSource } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import { detectorRows } from '../detectors/detector-study.ts';
 import type { DetectorStudy } from '../../report/result/detectors.ts';
 import { measureCommitCost } from './commit-cost.ts';

@@ -1,4 +1,5 @@
-import { createRandomSource, logarithm } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { logarithm } from '@quorate/simulator/internal';
 import { limitInTimeouts } from '../../report/studies/timeouts-result.ts';
 import type { IdleFigures, TimeoutConditions, TimeoutPoint } from '../../report/studies/timeouts-result.ts';
 import type { Times } from '../simulated/variants.ts';

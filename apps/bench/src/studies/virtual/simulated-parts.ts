@@ -1,6 +1,6 @@
 import type { CoreKind, Storage } from '@quorate/interface';
 import { resolveLimits } from '@quorate/server/internal';
-import { peerUrl } from '@quorate/simulator';
+import { peerUrl } from '@quorate/simulator/internal';
 import type { AssemblyContext, MemberParts } from '@quorate/simulator';
 import { fileStorage } from '@quorate/storage-file';
 import type { ProtocolContext, StorageContext, System } from '../../config/bench-config.ts';

@@ -1,4 +1,5 @@
-import type { FlagValue, Subcommand } from '@quorate/server/service';
+import type { FlagValue } from '@quorate/server/service';
+import type { Subcommand } from '@quorate/server/internal';
 import type { ConfigDescription, SystemDescription } from '../../config/describe-config.ts';
 import type { Trials } from './trials.ts';
 

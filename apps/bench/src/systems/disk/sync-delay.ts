@@ -4,7 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { onTerminationSignal } from '@quorate/server/service';
+import { onTerminationSignal } from '@quorate/server/internal';
 import { removeTemporary } from '@quorate/storage-file/internal';
 
 /** Tells a command that it already runs under the launcher. */

@@ -17,7 +17,10 @@ import {
 } from '@quorate/codec-protobuf/etcd';
 import { createUnaryCaller, EtcdError } from './unary-call.ts';
 
-/** A minimal etcd client for one member. Keys and values are strings. A failed call rejects with an {@link EtcdError}. */
+/**
+ * A minimal etcd client for one member. Keys and values are strings. A failed call rejects with an error whose `code` is the gRPC
+ * status.
+ */
 export interface EtcdConnection {
   /** Resolves with the key's mod revision. */
   put(key: string, value: string, timeoutMs: number): Promise<number>;

@@ -1,4 +1,5 @@
-import { certificateUser, type HttpRequest, type HttpResponse } from '@quorate/server/service';
+import type { HttpRequest, HttpResponse } from '@quorate/server/service';
+import { certificateUser } from '@quorate/server/internal';
 import { basicLoginOf, tokenOf } from '../../grpc/call-head.ts';
 import { Code, statusOf } from '../../grpc/rpc-status.ts';
 import type { AuthContext } from './credentials.ts';

@@ -10,7 +10,7 @@ import {
 } from '@quorate/codec-protobuf/etcd';
 import type { Config, Consistency, MemberId } from '@quorate/interface';
 import type { MemberRequest, ReplicaStatus } from '@quorate/replica';
-import { peerUrlsOf } from '@quorate/server/service';
+import { peerUrlsOf } from '@quorate/server/internal';
 import type { RpcCall } from '../../grpc/rpc-server.ts';
 import { Code, rpcStatus } from '../../grpc/rpc-status.ts';
 import { Method } from '../../store/method.ts';

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { at } from '@quorate/interface';
 import { CommandError } from '@quorate/server/service';
-import type { CutOver } from '@quorate/server/service';
+import type { CutOver } from '@quorate/server/internal';
 import { Passwords } from '../../api/auth/passwords.ts';
 import { RpcError } from '../../grpc/rpc-status.ts';
 import type { Content } from '../content.ts';

@@ -1,6 +1,7 @@
-import { answeringFirst, readEndpoint } from '@quorate/server/internal';
-import { CommandError, readSourceAccess } from '@quorate/server/service';
-import type { FlagValues, SourceAccess } from '@quorate/server/service';
+import { answeringFirst, readEndpoint, readSourceAccess } from '@quorate/server/internal';
+import { CommandError } from '@quorate/server/service';
+import type { FlagValues } from '@quorate/server/service';
+import type { SourceAccess } from '@quorate/server/internal';
 
 /** How to reach etcd. */
 export interface SourceOptions extends SourceAccess {

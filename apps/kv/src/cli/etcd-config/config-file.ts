@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
-import { findLeftoverSyntax, nearest, readTextFile } from '@quorate/server/service';
+import { readTextFile } from '@quorate/server/service';
+import { findLeftoverSyntax, nearest } from '@quorate/server/internal';
 import type { FlagDefinition, ImportedValue } from '@quorate/server/service';
 import type { EtcdValues, Findings } from './findings.ts';
 import { etcdFlags } from './flag-table.ts';

@@ -1,5 +1,4 @@
-import { isServiceLink, refuseProtection } from '@quorate/server/internal';
-import { nearest, readVariables } from '@quorate/server/service';
+import { isServiceLink, nearest, readVariables, refuseProtection } from '@quorate/server/internal';
 import type { ImportInput } from '@quorate/server/service';
 import type { EtcdValues, Findings } from './findings.ts';
 import { etcdFlags } from './flag-table.ts';

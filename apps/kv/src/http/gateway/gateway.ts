@@ -1,4 +1,5 @@
-import { certificateUser, type HttpRequest, type HttpResponse } from '@quorate/server/service';
+import type { HttpRequest, HttpResponse } from '@quorate/server/service';
+import { certificateUser } from '@quorate/server/internal';
 import type { CallHandler, MemberContext } from '../../api/context.ts';
 import { etcdErrors, forbiddenOrigin, storeErrors } from '../../api/etcd-errors.ts';
 import type { OpenStreams } from '../../api/open-streams.ts';

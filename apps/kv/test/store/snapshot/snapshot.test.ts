@@ -2,15 +2,9 @@ import * as fc from 'fast-check';
 import { StatusResponse } from '@quorate/codec-protobuf/etcd';
 import { crc32 } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
-import {
-  kvStateMachine,
-  memberAttributesCommand,
-  Method,
-  replyHeadBytes,
-  replyRevision,
-  replyStatus,
-  Status,
-} from '../../../src/store/index.ts';
+import { kvStateMachine, Method, replyStatus, Status } from '../../../src/store/index.ts';
+import { memberAttributesCommand } from '../../../src/store/operations/member-attributes.ts';
+import { replyHeadBytes, replyRevision } from '../../../src/store/encoding/reply.ts';
 import type { KvStateMachine } from '../../../src/store/index.ts';
 import { StoreDriver } from '../../fixtures/store-driver.ts';
 import { scaled } from '../../../../../tests/support/test-size.ts';

@@ -1,4 +1,4 @@
-import { readJsonFile } from '@quorate/server/service';
+import { readJsonFile } from '@quorate/server/internal';
 import type { FlagDefinition, MemberFlags, Problem } from '@quorate/server/service';
 import { defaultReapMs } from '../../machine/leader/reaper.ts';
 import { lockLimits } from '../../machine/lock-limits.ts';

@@ -1,7 +1,8 @@
 import { createServer } from 'node:net';
 import type { Socket } from 'node:net';
 import { hostname } from 'node:os';
-import { descriptorCounts, openListenerPorts } from '@quorate/server/service';
+import { openListenerPorts } from '@quorate/server/service';
+import { descriptorCounts } from '@quorate/server/internal';
 import type { ServiceListener, ServiceContext } from '@quorate/server/service';
 import type { LockStateMachine } from '../../machine/lock-state-machine.ts';
 import type { ZooKeeperServerOptions } from '../server-options.ts';

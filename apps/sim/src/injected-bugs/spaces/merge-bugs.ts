@@ -1,4 +1,4 @@
-import { neighborsOf, propose } from '@quorate/groups/assembly';
+import { neighborsOf, propose } from '@quorate/groups/internal';
 import type { NodeActionKind } from '../../nodes/node-plan.ts';
 import type { KnownBug } from '../injected-bug.ts';
 import { only, shardBug } from './shard-bugs.ts';

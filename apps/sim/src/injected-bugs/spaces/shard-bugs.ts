@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import type { PartitionMachine } from '@quorate/shards/assembly';
+import type { PartitionMachine } from '@quorate/shards/internal';
 import type { Plan } from '@quorate/simulator';
 import type { NodeActionKind } from '../../nodes/node-plan.ts';
 import { shardsUnderTest } from '../../services.ts';

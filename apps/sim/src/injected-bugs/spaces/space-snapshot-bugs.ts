@@ -1,4 +1,4 @@
-import type { PartitionMachine, Shards } from '@quorate/shards/assembly';
+import type { PartitionMachine, Shards } from '@quorate/shards/internal';
 import type { ShardBugs } from '../../workloads/shards/shards-workload.ts';
 import type { Pinning } from '../../workloads/shards/snapshot-faults.ts';
 import type { KnownBug } from '../injected-bug.ts';

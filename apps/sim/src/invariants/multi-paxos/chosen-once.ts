@@ -1,5 +1,5 @@
 import type { Index } from '@quorate/interface';
-import { entryChecksum } from '@quorate/simulator';
+import { entryChecksum } from '@quorate/simulator/internal';
 import type { Ledger, MemberRecord, Observer } from '@quorate/simulator';
 
 /** Checks that all members agree on the value of each slot, even if it is chosen out of order (Paxos Made Simple §2.2, P2). */

@@ -1,6 +1,6 @@
 import { at, decodeConfig, payloadOf } from '@quorate/interface';
 import type { Index } from '@quorate/interface';
-import { entryChecksum } from '@quorate/simulator';
+import { entryChecksum } from '@quorate/simulator/internal';
 import type { Ledger, Observer } from '@quorate/simulator';
 import { compareBallots, textOf } from './ballots.ts';
 import type { Ballot, TracedPhase1 } from './ballots.ts';

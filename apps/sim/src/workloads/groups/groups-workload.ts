@@ -1,6 +1,6 @@
 import type { ConsensusError } from '@quorate/interface';
 import type { Done } from '@quorate/replica';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Assembly, Observer, SimulationContext, SimulationResult } from '@quorate/simulator';
 import type { CoverageCounts } from '../../coverage.ts';
 import { NodeCluster, unexpectedCodes } from '../../nodes/node-cluster.ts';

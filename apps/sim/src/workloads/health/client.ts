@@ -1,5 +1,5 @@
-import { submit } from '@quorate/health/agent';
-import type { Agent, Command, Member } from '@quorate/health/agent';
+import { submit } from '@quorate/health/internal';
+import type { Agent, Command, Member } from '@quorate/health/internal';
 import type { SimClientProcess, SimProcess } from '@quorate/simulator';
 import { pick } from '../pick.ts';
 import type { UnknownCall } from '../workload.ts';

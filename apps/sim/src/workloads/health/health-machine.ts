@@ -1,5 +1,5 @@
-import { healthStateMachine } from '@quorate/health/agent';
-import type { Command, HealthStateMachine } from '@quorate/health/agent';
+import { healthStateMachine } from '@quorate/health/internal';
+import type { Command, HealthStateMachine } from '@quorate/health/internal';
 import { crc32, decodeText, encodeText } from '@quorate/interface';
 
 /** The replicated state of the health-check service. */

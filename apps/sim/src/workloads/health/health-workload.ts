@@ -1,7 +1,7 @@
-import { startAgent } from '@quorate/health/agent';
-import type { HealthStateMachine, Member } from '@quorate/health/agent';
+import { startAgent } from '@quorate/health/internal';
+import type { HealthStateMachine, Member } from '@quorate/health/internal';
 import type { MemberId, Stamp } from '@quorate/interface';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Observer, SimClientProcess, SimProcess, SimulationContext, Violation } from '@quorate/simulator';
 import type { CoverageCounts, HealthMark } from '../../coverage.ts';
 import { ClockGain } from '../clock-gain.ts';

@@ -1,4 +1,4 @@
-import type { Command, startAgent } from '@quorate/health/agent';
+import type { Command, startAgent } from '@quorate/health/internal';
 import type { MemberId } from '@quorate/interface';
 import type { SimProcess } from '@quorate/simulator';
 import { pick } from '../pick.ts';

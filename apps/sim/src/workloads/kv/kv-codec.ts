@@ -14,7 +14,8 @@ import {
 } from '@quorate/codec-protobuf/etcd';
 import type { ResponseOp } from '@quorate/codec-protobuf/etcd';
 import { decodeText, encodeText } from '@quorate/interface';
-import { Method, replyHeadBytes, replyRevision, replyStatus, Status } from '@quorate/kv/state-machine';
+import { Method, replyRevision, replyStatus, Status } from '@quorate/kv/state-machine';
+import { replyHeadBytes } from '@quorate/kv/internal';
 import type { KvCompare, KvInput, KvOutput, KvStep, KvStepOutput } from '@quorate/linearizability';
 
 /** An encoded command, or an encoded read. */

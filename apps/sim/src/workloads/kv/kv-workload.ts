@@ -6,7 +6,7 @@ import type { ConsensusError, MessageCodec } from '@quorate/interface';
 import { WatchHub } from '@quorate/kv/state-machine';
 import { createRecorder, kvModel } from '@quorate/linearizability';
 import type { KvInput, KvOutput, Recorder, Revisioned } from '@quorate/linearizability';
-import { clientUrl, drawKinds, logarithm } from '@quorate/simulator';
+import { clientUrl, drawKinds, logarithm } from '@quorate/simulator/internal';
 import type { Observer, SimClientProcess, SimMember, SimulationContext } from '@quorate/simulator';
 import type { CountKvMark, CoverageCounts } from '../../coverage.ts';
 import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../workload.ts';

@@ -1,7 +1,8 @@
 import { LeaseGrantRequest, LeaseRevokeRequest, PutRequest } from '@quorate/codec-protobuf/etcd';
 import { encodeText } from '@quorate/interface';
-import { Method, renewCommand, replyHeadBytes, replyStatus, Status, withMethod } from '@quorate/kv/state-machine';
-import { drawKinds } from '@quorate/simulator';
+import { Method, replyStatus, Status, withMethod } from '@quorate/kv/state-machine';
+import { renewCommand, replyHeadBytes } from '@quorate/kv/internal';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Action, SimulationContext } from '@quorate/simulator';
 import { ClockGain } from '../clock-gain.ts';
 import type { LeaseReplay } from './lease-replay.ts';

@@ -2,7 +2,7 @@ import type { MemberId } from '@quorate/interface';
 import type { WatchHub } from '@quorate/kv/state-machine';
 import { watchProblems } from '@quorate/linearizability';
 import type { WatchSpec } from '@quorate/linearizability';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { MemberParts, SimulationContext, SimMember } from '@quorate/simulator';
 import type { CountKvMark } from '../../coverage.ts';
 import type { AppliedLog } from './applied-log.ts';

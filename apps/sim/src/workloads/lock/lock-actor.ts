@@ -1,4 +1,5 @@
-import { lockCommands, lockQueries } from '@quorate/lock/state-machine';
+import { lockCommands } from '@quorate/lock/state-machine';
+import { lockQueries } from '@quorate/lock/internal';
 import type { LockReply } from '@quorate/codec-protobuf/lock';
 import type { ConsensusError } from '@quorate/interface';
 import type { LockInput } from '@quorate/linearizability';

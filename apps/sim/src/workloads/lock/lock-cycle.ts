@@ -1,4 +1,5 @@
-import { lockCommands, lockQueries, refusalOf } from '@quorate/lock/state-machine';
+import { lockCommands, refusalOf } from '@quorate/lock/state-machine';
+import { lockQueries } from '@quorate/lock/internal';
 import type { AcquireMode } from '@quorate/lock/state-machine';
 import type { LockInput } from '@quorate/linearizability';
 import { isOver } from './actor-calls.ts';

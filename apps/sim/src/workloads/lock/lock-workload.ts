@@ -3,7 +3,7 @@ import { runtimeCodec } from '@quorate/codec-protobuf';
 import type { MessageCodec } from '@quorate/interface';
 import { checkHistory, fencingProblems, lockModel } from '@quorate/linearizability';
 import { zooKeeperServer } from '@quorate/lock/zookeeper';
-import { clientUrl, drawKinds } from '@quorate/simulator';
+import { clientUrl, drawKinds } from '@quorate/simulator/internal';
 import type { Observer, SimClientProcess, SimulationContext } from '@quorate/simulator';
 import type { CoverageCounts, LockMark } from '../../coverage.ts';
 import type { CheckedWorkload, HistoryCheckResult, UnknownCall } from '../workload.ts';

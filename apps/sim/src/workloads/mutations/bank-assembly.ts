@@ -1,8 +1,8 @@
 import { invariant } from '@quorate/interface';
 import type { CoreKind, Effects } from '@quorate/interface';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Assembly, SimulationContext } from '@quorate/simulator';
-import { assembly } from '@quorate/testing/seeds';
+import { assembly } from '@quorate/testing/internal';
 import { decorateCore } from '../../injected-bugs/decorate.ts';
 import type { MutationMark } from '../../coverage.ts';
 import type { ProtocolUnderTest } from '../../protocols.ts';

@@ -1,5 +1,7 @@
-import { decodeLockReply, lockQueries } from '@quorate/lock/state-machine';
-import type { LockStateMachine, PresentedKey } from '@quorate/lock/state-machine';
+import { decodeLockReply } from '@quorate/lock/state-machine';
+import { lockQueries } from '@quorate/lock/internal';
+import type { LockStateMachine } from '@quorate/lock/state-machine';
+import type { PresentedKey } from '@quorate/lock/internal';
 
 /**
  * Tracks the fencing tokens, zxids and session ids that this cluster and its predecessors have issued, and checks that none is

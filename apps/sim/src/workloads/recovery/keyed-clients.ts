@@ -1,6 +1,8 @@
 import type { LockReply } from '@quorate/codec-protobuf/lock';
-import { decodeLockReply, lockCommands, sessionKeyCommands } from '@quorate/lock/state-machine';
-import type { LockStateMachine, PresentedKey } from '@quorate/lock/state-machine';
+import { decodeLockReply, lockCommands } from '@quorate/lock/state-machine';
+import { sessionKeyCommands } from '@quorate/lock/internal';
+import type { LockStateMachine } from '@quorate/lock/state-machine';
+import type { PresentedKey } from '@quorate/lock/internal';
 import type { IssuedNumbers } from './issued-numbers.ts';
 import type { RecoveredCluster } from './recovered-cluster.ts';
 

@@ -1,9 +1,9 @@
 import type { Stamp } from '@quorate/interface';
 import type { LockStateMachine } from '@quorate/lock/state-machine';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { SimulationContext } from '@quorate/simulator';
 import type { CoverageCounts } from '../../coverage.ts';
-import { assembly } from '@quorate/testing/seeds';
+import { assembly } from '@quorate/testing/internal';
 import type { ProtocolUnderTest } from '../../protocols.ts';
 import { IssuedNumbers } from './issued-numbers.ts';
 import { KeyedClients } from './keyed-clients.ts';

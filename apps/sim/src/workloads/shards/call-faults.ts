@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
-import type { Shards } from '@quorate/shards/assembly';
-import { drawKinds } from '@quorate/simulator';
+import type { Shards } from '@quorate/shards/internal';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { NodeCluster, RunningNode } from '../../nodes/node-cluster.ts';
 import type { ShardMark } from '../../nodes/node-marks.ts';
 import type { NodeActions } from '../../nodes/operator.ts';

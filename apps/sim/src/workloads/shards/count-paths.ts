@@ -1,4 +1,4 @@
-import type { Shards } from '@quorate/shards/assembly';
+import type { Shards } from '@quorate/shards/internal';
 import type { NodeCluster } from '../../nodes/node-cluster.ts';
 import type { ShardMark } from '../../nodes/node-marks.ts';
 import type { Answer, Command } from './call-faults.ts';

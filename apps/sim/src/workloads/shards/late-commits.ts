@@ -1,5 +1,5 @@
-import { neighborsOf, propose } from '@quorate/groups/assembly';
-import type { Shards } from '@quorate/shards/assembly';
+import { neighborsOf, propose } from '@quorate/groups/internal';
+import type { Shards } from '@quorate/shards/internal';
 import type { NodeActions } from '../../nodes/operator.ts';
 
 /** Merges one participant of a transaction away while the commit is late at the others, which then ask it for the outcome. */

@@ -1,5 +1,5 @@
 import { at } from '@quorate/interface';
-import type { RecordFunction } from '@quorate/shards/assembly';
+import type { RecordFunction } from '@quorate/shards/internal';
 
 /** The key of the only kind of record that the nodes have. */
 export const recordKind = 'list';

@@ -1,5 +1,5 @@
 import type { GroupId, ReplicaDescription, SpaceId } from '@quorate/groups/assembly';
-import type { PartitionMachine } from '@quorate/shards/assembly';
+import type { PartitionMachine } from '@quorate/shards/internal';
 import type { NodeCluster } from '../../nodes/node-cluster.ts';
 import { decodeList } from './list-records.ts';
 import type { KeySet } from './list-records.ts';

@@ -1,6 +1,8 @@
-import { neighborsOf, propose } from '@quorate/groups/assembly';
-import type { DirectoryCommand, DirectoryView, PartitionRecord } from '@quorate/groups/assembly';
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { neighborsOf, propose } from '@quorate/groups/internal';
+import type { DirectoryView, PartitionRecord } from '@quorate/groups/assembly';
+import type { DirectoryCommand } from '@quorate/groups/internal';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { NodeAction, Plan } from '@quorate/simulator';
 import type { NodeCluster } from '../../nodes/node-cluster.ts';
 import type { NodeActions, Random } from '../../nodes/operator.ts';

@@ -1,7 +1,7 @@
 import type { Until } from '@quorate/groups/assembly';
 import { at } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
-import type { Shards } from '@quorate/shards/assembly';
+import type { Shards } from '@quorate/shards/internal';
 import { unexpectedCodes } from '../../nodes/node-cluster.ts';
 import type { NodeCluster, RunningNode } from '../../nodes/node-cluster.ts';
 import { encodeCommand } from './list-records.ts';

@@ -2,7 +2,7 @@ import type { SpaceId } from '@quorate/groups/assembly';
 import { at } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
 import { SpaceRestore } from '@quorate/shards/internal';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { NodeCluster } from '../../nodes/node-cluster.ts';
 import { pick } from '../pick.ts';
 import { copyFrames } from './copy-frames.ts';

@@ -1,4 +1,5 @@
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Action, NodeAction, Plan } from '@quorate/simulator';
 import { withEngines } from '../../engines/with-engines.ts';
 import { defaultNodes, nodePlan } from '../../nodes/node-plan.ts';

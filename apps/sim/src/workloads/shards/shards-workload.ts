@@ -1,11 +1,9 @@
-import { partitionMachineKey } from '@quorate/groups/assembly';
+import { partitionMachineKey } from '@quorate/groups/internal';
 import type { NodeContext } from '@quorate/groups/assembly';
 import { invariant } from '@quorate/interface';
-import { PartitionMachine, startShards } from '@quorate/shards/assembly';
-import type { Shards } from '@quorate/shards/assembly';
-import { DurablePartition } from '@quorate/shards/internal';
-import type { SpaceRestore } from '@quorate/shards/internal';
-import { drawKinds } from '@quorate/simulator';
+import { DurablePartition, PartitionMachine, startShards } from '@quorate/shards/internal';
+import type { Shards, SpaceRestore } from '@quorate/shards/internal';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Assembly, Observer, SimulationContext, SimulationResult } from '@quorate/simulator';
 import type { CoverageCounts } from '../../coverage.ts';
 import { NodeCluster } from '../../nodes/node-cluster.ts';

@@ -1,7 +1,7 @@
 import type { SpaceId } from '@quorate/groups/assembly';
 import type { ConsensusError } from '@quorate/interface';
-import type { RangeImage, SpaceImage } from '@quorate/shards/assembly';
-import { drawKinds } from '@quorate/simulator';
+import type { RangeImage, SpaceImage } from '@quorate/shards/internal';
+import { drawKinds } from '@quorate/simulator/internal';
 import { pick } from '../pick.ts';
 import { endOfKeys } from './partition-checks.ts';
 import type { ClientSetting, RecordClient } from './record-client.ts';

@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import type { PartitionMachine } from '@quorate/shards/assembly';
+import type { PartitionMachine } from '@quorate/shards/internal';
 import type { NodeAction } from '@quorate/simulator';
 import type { NodeCluster } from '../../nodes/node-cluster.ts';
 import { pick } from '../pick.ts';

@@ -1,6 +1,6 @@
 import type { Placement } from '@quorate/groups';
 import type { NodeContext, SpaceId } from '@quorate/groups/assembly';
-import type { Shards } from '@quorate/shards/assembly';
+import type { Shards } from '@quorate/shards/internal';
 import type { SimMember } from '@quorate/simulator';
 import type { NodeCluster } from '../../nodes/node-cluster.ts';
 import { Operator } from '../../nodes/operator.ts';

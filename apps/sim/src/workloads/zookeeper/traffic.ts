@@ -1,6 +1,6 @@
 import type { LockStateMachine } from '@quorate/lock/state-machine';
 import type { Secrets } from '@quorate/lock/zookeeper';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Observer, SimulationContext, SimClientProcess, SimProcess } from '@quorate/simulator';
 import type { ZooKeeperMark } from '../../coverage.ts';
 import { MemberServer } from './member-server.ts';

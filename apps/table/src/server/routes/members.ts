@@ -1,4 +1,4 @@
-import { peerUrlsOf } from '@quorate/server/service';
+import { peerUrlsOf } from '@quorate/server/internal';
 import type { ServerContext } from '../server-context.ts';
 import { RouteError } from './route-errors.ts';
 

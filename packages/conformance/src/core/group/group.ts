@@ -28,7 +28,7 @@ export interface GroupSetup<M> {
   readonly strangers?: number;
   /** The seed of all random choices. Default 1. */
   readonly seed?: number;
-  /** Overrides for individual limits of the cores. Default: `generousLimits`. */
+  /** Overrides for individual limits of the cores. By default they are too high for a small test to reach. */
   readonly limits?: Partial<CoreLimits>;
   /** If true, all inputs and effects of the members are recorded and checked, which is slower. Default true. */
   readonly audit?: boolean;

@@ -1,8 +1,7 @@
 import { at } from '@quorate/interface';
 import type { ConsensusError, Stamp, StateMachine } from '@quorate/interface';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds, mutationError } from '@quorate/simulator/internal';
 import type { Observer, PlannedCall, SimulationContext, Workload } from '@quorate/simulator';
-import { mutationError } from '@quorate/simulator/internal';
 import { valueText } from '../failure/value-text.ts';
 import type { FuzzCall } from '../options.ts';
 import { type Random, randomOf, withMathRandom } from '../random.ts';

@@ -1,7 +1,7 @@
 import type { Client } from '@quorate/client';
 import { at } from '@quorate/interface';
 import type { Index, StateMachine } from '@quorate/interface';
-import { clientUrl } from '@quorate/simulator';
+import { clientUrl } from '@quorate/simulator/internal';
 import type { SimClientProcess, SimulationContext } from '@quorate/simulator';
 import { connectClient } from '../simulation/clients.ts';
 import { areEqual } from './model.ts';

@@ -1,8 +1,8 @@
-import { argumentError, decodeText, describeValue, isBytes } from '@quorate/interface';
+import { argumentError, decodeText, isBytes } from '@quorate/interface';
+import { describeValue } from '@quorate/interface/internal';
 import type { ConsensusError, StateMachine } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
-import { decodeReply, encodeCommand, plainMachine } from '@quorate/member/assembly';
-import { encodeWorkloadQuery, isQueryRefused } from '@quorate/member/internal';
+import { decodeReply, encodeCommand, encodeWorkloadQuery, isQueryRefused, plainMachine } from '@quorate/member/internal';
 import { createFor } from '../../engines/machine-factory.ts';
 import type { StateMachineFactory } from '../../engines/machine-factory.ts';
 import { EngineCopies } from './engine-copies.ts';

@@ -3,7 +3,7 @@ import type { Client } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { at } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
-import { clientUrl, drawKinds } from '@quorate/simulator';
+import { clientUrl, drawKinds } from '@quorate/simulator/internal';
 import type { PlannedCall, SimClientProcess, SimulationContext } from '@quorate/simulator';
 import { noop, numbered } from '../checks/numbered-machine.ts';
 

@@ -1,4 +1,5 @@
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { Action, FaultKind, Plan, PlannedCall } from '@quorate/simulator';
 import { drawPlanFor } from './protocols.ts';
 import type { SimulatedProtocol } from './protocols.ts';

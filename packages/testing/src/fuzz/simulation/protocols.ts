@@ -3,9 +3,9 @@ import type { CoreKind, LeaseOptions, MessageCodec } from '@quorate/interface';
 import { multiPaxos } from '@quorate/multi-paxos';
 import type { MultiPaxosOptions } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
-import { createRandomSource, drawPlan, referencePlan } from '@quorate/simulator';
+import { createRandomSource, drawPlan } from '@quorate/simulator';
+import { referencePlan, withWindows } from '@quorate/simulator/internal';
 import type { Plan, PlanChoice, RandomSource } from '@quorate/simulator';
-import { withWindows } from '@quorate/simulator/internal';
 import { zab } from '@quorate/zab';
 import { omissionsOf, withoutOmissions } from './omissions.ts';
 

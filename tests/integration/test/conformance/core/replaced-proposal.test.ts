@@ -1,4 +1,5 @@
-import { Group, textRun } from '@quorate/conformance/core';
+import { Group } from '@quorate/conformance/core';
+import { textRun } from '@quorate/conformance/internal';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { expect, test } from 'vitest';
 import { brokenSubject } from './broken-core.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { connectZooKeeper, type ZooKeeperLink } from '@quorate/lock';
-import { lockQueries } from '@quorate/lock/state-machine';
+import { lockQueries } from '@quorate/lock/internal';
 import { serviceProgram, type LaunchedMember } from '@quorate/processes';
 import { passSasl } from '../../authorization/lock-listeners.ts';
 import { passwords } from '../../authorization/table.ts';

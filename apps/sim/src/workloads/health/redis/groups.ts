@@ -1,4 +1,4 @@
-import type { Command } from '@quorate/health/agent';
+import type { Command } from '@quorate/health/internal';
 import type { MemberId } from '@quorate/interface';
 import { pick } from '../../pick.ts';
 import type { HealthClient, RunningNode } from '../client.ts';

@@ -1,4 +1,4 @@
-import type { Dial } from '@quorate/health/agent';
+import type { Dial } from '@quorate/health/internal';
 import type { MemberId } from '@quorate/interface';
 import type { Scheduler, SimProcess } from '@quorate/simulator';
 import { commandRunner } from './commands.ts';

@@ -1,4 +1,4 @@
-import type { Command } from '@quorate/health/agent';
+import type { Command } from '@quorate/health/internal';
 import type { ClockGain } from '../../clock-gain.ts';
 import type { HealthState } from '../health-machine.ts';
 import type { Setting } from '../setting.ts';

@@ -1,6 +1,13 @@
-import { createRandomSource, drawKinds } from '@quorate/simulator';
+import { createRandomSource } from '@quorate/simulator';
+import {
+  chargeCalls,
+  checkLeadership,
+  drawKinds,
+  isUndisturbed,
+  leadershipOf,
+  withRoomForLoad,
+} from '@quorate/simulator/internal';
 import type { Plan, SimMember, SimulationContext } from '@quorate/simulator';
-import { chargeCalls, checkLeadership, isUndisturbed, leadershipOf, withRoomForLoad } from '@quorate/simulator/internal';
 import type { MutationMark } from '../../../coverage.ts';
 import { hasScenario } from '../../../scrub/with-scrub.ts';
 import { pick } from '../../pick.ts';

@@ -1,6 +1,6 @@
 import type { Host } from '@quorate/interface';
 import { RecordStore } from '@quorate/shards/internal';
-import { drawKinds } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { SimMember, SimulationContext } from '@quorate/simulator';
 import type { RunningNode } from '../../../nodes/node-cluster.ts';
 import { pick } from '../../pick.ts';

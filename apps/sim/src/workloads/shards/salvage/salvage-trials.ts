@@ -1,9 +1,9 @@
 import { compareEpochs } from '@quorate/interface';
 import type { Index, Recovered, SharedStorage } from '@quorate/interface';
-import { PartitionMachine } from '@quorate/shards/assembly';
-import { SpaceSalvage } from '@quorate/shards/internal';
+import { PartitionMachine, SpaceSalvage } from '@quorate/shards/internal';
 import type { Salvaged } from '@quorate/shards/internal';
-import { drawKinds, VirtualTime } from '@quorate/simulator';
+import { VirtualTime } from '@quorate/simulator';
+import { drawKinds } from '@quorate/simulator/internal';
 import type { CommittedEntry } from '@quorate/simulator';
 import type { NodeCluster } from '../../../nodes/node-cluster.ts';
 import { pick } from '../../pick.ts';
