@@ -52,10 +52,3 @@ export function isQuorum(system: QuorumSystem, has: (voter: number) => boolean):
 export function isVoter(system: QuorumSystem, voter: number): boolean {
   return system.halves.some(({ voters }) => voters.includes(voter));
 }
-
-/** Returns the voters of all halves in ascending order, without duplicates. */
-export function votersOf(system: QuorumSystem): readonly number[] {
-  const all = new Set<number>();
-  for (const { voters } of system.halves) for (const voter of voters) all.add(voter);
-  return [...all].sort((a, b) => a - b);
-}

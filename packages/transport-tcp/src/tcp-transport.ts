@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import { defaultLinkOptions, linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
+import { linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
 import type { Network } from './network.ts';
 import { nodeNetwork } from './node-network.ts';
 import { tcpBinding } from './tcp-binding.ts';
@@ -11,9 +11,6 @@ export interface TcpOptions extends LinkOptions {
   /** Encrypts all connections. For mutual TLS between members, set `certFile`, `keyFile` and `trustedCaFile`. Default: no TLS. */
   readonly tls?: TlsOptions | undefined;
 }
-
-/** The defaults of {@link TcpOptions}. */
-export const defaultTcpOptions: TcpOptions = defaultLinkOptions;
 
 /** A transport over TCP. Within a lane, frames arrive in order and without loss until the link ends. */
 export type TcpTransport = LinkTransport;

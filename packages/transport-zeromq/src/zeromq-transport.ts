@@ -1,4 +1,4 @@
-import { defaultLinkOptions, linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
+import { linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
 import { maxMessageBytes } from './message-filler.ts';
 import type { Network } from './network.ts';
 import { CurveKeys, type CurveOptions } from './sockets/curve-keys.ts';
@@ -23,9 +23,6 @@ export interface ZeromqOptions extends LinkOptions {
    */
   readonly allowWorker?: boolean;
 }
-
-/** The defaults of {@link ZeromqOptions}. */
-export const defaultZeromqOptions: ZeromqOptions = defaultLinkOptions;
 
 /** A transport over ZeroMQ. Within a lane, frames arrive in order and without loss until the link ends. */
 export type ZeromqTransport = LinkTransport;

@@ -1,5 +1,3 @@
-import { nodeCrc32 } from '../node-crc32.ts';
-import { runSeed } from '../run-seed.ts';
 import type { SeedReport, SeedRun } from '../run-seed.ts';
 import type { UnknownCall } from '../workloads/workload.ts';
 import type { TraceLine } from './trace-format.ts';
@@ -9,13 +7,6 @@ import { tracer } from './tracer.ts';
 export interface TracedRun {
   readonly report: SeedReport;
   readonly lines: readonly TraceLine[];
-}
-
-/**
- * Runs a plan like `runSeed`, and also records its events. Recording does not change the run. It uses Node's CRC-32 by default.
- */
-export function tracedRun(run: Omit<SeedRun, 'watch' | 'told'>): TracedRun {
-  return traced((hooks) => runSeed({ crc32: nodeCrc32, ...run, ...hooks }));
 }
 
 /** Records the events of the run that `start` makes with the given hooks. */

@@ -2,7 +2,7 @@ import { failure, isFailure, placeEntries } from '@quorate/interface';
 import type { Config, CoreKind, Crc32, EntryBatch, Failure, MachineName, MemberId } from '@quorate/interface';
 import type { SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
 import { checkOptionNames } from '@quorate/interface/internal';
-import { seedSnapshot } from '../snapshots/first-snapshot.ts';
+import { seedSnapshot } from '../snapshots/seed-snapshot.ts';
 import { initialSnapshotMark } from './initial-snapshot-mark.ts';
 import { appendDurably, recoveryEntries } from './recovery-entries.ts';
 import type { StampedRecovery } from './recovery-entries.ts';

@@ -1,14 +1,12 @@
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import { flagValues } from '../cli/flag-values.ts';
 import type { FlagValues } from '../cli/flag-values.ts';
-import type { MemberFlags } from '../flags/member-flags.ts';
 import { parseFlags } from '../cli/parse-flags.ts';
 import type { FlagSources } from '../cli/parse-flags.ts';
 import type { ServiceDefinition, ServiceParts } from '../service/service-definition.ts';
 import { orThrow, throwProblems } from './command-error.ts';
-import { firstStartFlags, firstStartMember } from '../flags/first-start-flags.ts';
+import { firstStartMember } from '../flags/first-start-flags.ts';
 import type { OfflineMember } from '../flags/first-start-flags.ts';
-import type { ResolvedFlags } from '../flags/resolve-flags.ts';
 import { protocolOf } from '../parts/own-parts.ts';
 import { votersRefusal } from '../service/checked-parts.ts';
 import { checkRestoreTarget } from './seed-directory.ts';
@@ -26,35 +24,18 @@ export function readCommandFlags(table: readonly FlagDefinition[], argv: readonl
 
 /**
  * Parses the flags of a member that is to be restored, plus the flags in `more`. Throws a `CommandError` if they are invalid, or
- * if the data directory is not empty.
+ * if the data directory is not empty. The member may have own parts: those of the program, and those of `--parts`.
  */
-export function readRestoreFlags(
-  service: ServiceDefinition,
-  argv: readonly string[],
-  more: readonly FlagDefinition[] = [],
-  env: FlagSources['env'] = process.env,
-): MemberFlags {
-  return restoreTarget(firstStartFlags(withFlags(service, more), { argv, env })).flags;
-}
-
-/** Like {@link readRestoreFlags}, for a member that may have own parts: those of the program, and those of `--parts`. */
 export async function readRestoreMember(
   service: ServiceDefinition,
   sources: FlagSources,
   more: readonly FlagDefinition[] = [],
   parts: ServiceParts = {},
 ): Promise<OfflineMember> {
-  const member = restoreTarget(await firstStartMember(withFlags(service, more), sources, parts));
+  const member = await firstStartMember({ ...service, extraFlags: [...(service.extraFlags ?? []), ...more] }, sources, parts);
+  throwProblems(member.problems);
+  orThrow(checkRestoreTarget(member.flags));
   const { core } = orThrow(await protocolOf(member.parts, member.flags));
   orThrow(votersRefusal(core, member.flags.initialCluster.length));
   return member;
-}
-
-function withFlags(service: ServiceDefinition, more: readonly FlagDefinition[]): ServiceDefinition {
-  return { ...service, extraFlags: [...(service.extraFlags ?? []), ...more] };
-}
-
-function restoreTarget<Resolved extends ResolvedFlags>(resolved: Resolved): Resolved {
-  throwProblems(resolved.problems);
-  return orThrow(checkRestoreTarget(resolved.flags) ?? resolved);
 }

@@ -18,14 +18,9 @@ import type { JournalContext } from './segment.ts';
 const fixedBytes = headerBytes + markBytes + 48;
 
 /**
- * Creates the journal (write-ahead log) of one consensus group in one directory. The batches of a flush are merged into one write
- * and one sync.
+ * The journal (write-ahead log) of one consensus group in one directory. The batches of a flush are merged into one write and one
+ * sync.
  */
-export function createFileJournal(context: JournalContext): Journal {
-  return new FileJournal(context);
-}
-
-/** The implementation of {@link createFileJournal}. */
 export class FileJournal implements Journal {
   onDurable: (write: WriteNumber) => void = () => undefined;
   onFailure: (failed: Failure) => void = () => undefined;

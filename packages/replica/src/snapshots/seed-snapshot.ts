@@ -4,20 +4,8 @@ import type { ReplicaState } from './snapshot-format.ts';
 
 /**
  * Yields the bytes of the snapshot that a new cluster starts from: the replica's header, the state machine's `state`, and the
- * checksum. `version` becomes the active state machine version. The snapshot has no sessions.
+ * checksum. It has what the cluster inherits, and no sessions. `version` becomes the active state machine version.
  */
-export function firstSnapshot(
-  version: number,
-  state: Iterable<Uint8Array>,
-  crc32: Crc32,
-  ordinal = 0,
-  clusterMs = 0,
-  tenure = 0,
-): Generator<Uint8Array, void> {
-  return seedSnapshot({ ordinal, clusterMs, tenure, version }, state, crc32);
-}
-
-/** Like {@link firstSnapshot}, with all that a new cluster can inherit. */
 export function* seedSnapshot(
   inherited: Omit<ReplicaState, 'wallMs' | 'sessions'>,
   state: Iterable<Uint8Array>,
