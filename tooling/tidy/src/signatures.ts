@@ -10,6 +10,12 @@ interface Target {
   readonly typeOnly?: boolean;
 }
 
+/** An export, given by the full name of its entry point and its own name. */
+export interface ExportName {
+  readonly title: string;
+  readonly name: string;
+}
+
 /** The public signatures of a workspace, taken from its emitted declarations. */
 export class Signatures {
   readonly #read: (path: string) => string;
@@ -53,6 +59,24 @@ export class Signatures {
     }
     const sorted = [...reached].toSorted((a, b) => (`${a.name} ${a.text}` < `${b.name} ${b.text}` ? -1 : 1));
     return [[...headings].toSorted().join(''), ...sorted.map(({ text }) => text)].join('\n').trimStart();
+  }
+
+  /** Those of the `candidates` that are not among the `roots`, and that no root's signature reaches through any number of types. */
+  unreached<Export extends ExportName>(candidates: readonly Export[], roots: readonly Export[]): readonly Export[] {
+    const targetsOf = ({ title, name }: ExportName): readonly Target[] => this.#resolve('', { names: [name], from: title });
+    const reached = new Set<Declaration | undefined>();
+    const follow = ({ path, declaration }: Target): void => {
+      for (const target of declaration?.references.flatMap((reference) => this.#resolve(path, reference)) ?? []) {
+        if (target.declaration === undefined || reached.has(target.declaration)) continue;
+        reached.add(target.declaration);
+        follow(target);
+      }
+    };
+    // A root does not count as reached itself, so that a name that is shown in one entry point does not pass in all others.
+    roots.flatMap(targetsOf).forEach(follow);
+    return candidates.filter(
+      (one) => !roots.includes(one) && !targetsOf(one).some(({ declaration }) => reached.has(declaration)),
+    );
   }
 
   #exportsOf(one: WorkspacePackage): readonly (Target & { readonly alias: string })[] {
