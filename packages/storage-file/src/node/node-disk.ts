@@ -42,7 +42,7 @@ export interface NodeDiskOptions {
 
 /**
  * Writes and syncs above this size never run in the event loop. Such syncs are left out of the latency measurement, and so are
- * those of a file that has grown.
+ * those of a file that has grown, unless they stall in the event loop.
  */
 const smallBytes = 524_288;
 

@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import type { SyncGauge } from '../io/sync-mode.ts';
 import { inLoop, inPool, WatchedPool } from './file-calls.ts';
 import type { FileCall, FileCalls, Finished } from './file-calls.ts';
@@ -10,13 +11,13 @@ import { JournalThread } from './journal-thread.ts';
 export class PriorityCalls implements FileCalls {
   readonly #pool = new WatchedPool();
   readonly #thread: JournalThread;
-  readonly #gauge: Pick<SyncGauge, 'mode'>;
+  readonly #gauge: SyncGauge;
   readonly #stallMs: number;
   /** Where each descriptor was opened. A worker keeps a list of its descriptors, so the same thread must close it. */
   readonly #openers = new Map<unknown, FileCalls>();
   #usesThread = false;
 
-  constructor(gauge: Pick<SyncGauge, 'mode'>, stallMs: number, report: (text: string) => void) {
+  constructor(gauge: SyncGauge, stallMs: number, report: (text: string) => void) {
     this.#gauge = gauge;
     this.#stallMs = stallMs;
     this.#thread = new JournalThread(this.#pool, report);
@@ -33,7 +34,11 @@ export class PriorityCalls implements FileCalls {
     const place = this.#usesThread ? this.#thread : inLoop;
     place.run<Result>(call, (error, result, report) => {
       if (call.name === 'open' && !error) this.#openers.set(result, place);
-      if (report !== undefined && report.diskMs >= this.#stallMs) this.#usesThread = true;
+      if (report !== undefined && report.diskMs >= this.#stallMs) {
+        this.#usesThread = true;
+        // The journal is on the same disk, so its next sync would block the event loop again.
+        if (place === inLoop && call.name === 'fdatasync') this.#gauge.record(report.diskMs, performance.now());
+      }
       done(error, result, report);
     });
   }

@@ -8,6 +8,7 @@ import { crc32, isFailure } from '@quorate/interface';
 import type { Disk, Failure, Recovered, SnapshotWriter, Storage } from '@quorate/interface';
 import { refuse } from '../../../../tests/support/refuse-files.ts';
 import { fileSharedStorage, fileStorage, nodeDisk } from '../../src/index.ts';
+import { CpuWait } from '../../src/node/cpu-wait.ts';
 import { WatchedPool } from '../../src/node/file-calls.ts';
 import { localThreads } from '../fixtures/local-threads.ts';
 import type { LocalThread } from '../fixtures/local-threads.ts';
@@ -272,6 +273,26 @@ it.each([
   pass(4);
   sync.mock.calls[0]?.[1](null);
   expect(done).toHaveBeenCalledWith(null, undefined, { diskMs });
+});
+
+it('moves all syncs out of the event loop once that of a new file has stalled there', async () => {
+  localThreads();
+  const [disk, directory] = [nodeDisk({ syncLimits: { stallMs: 50 } }), scratch()];
+  let nowMs = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  vi.spyOn(CpuWait.prototype, 'sinceMarkMs').mockReturnValue(0);
+  await ask((done) => disk.lock(`${directory}/lock`, done));
+  disk.prioritize?.(directory);
+  const file = await ask<number>((done) => disk.open(`${directory}/identity.tmp`, 'create', done));
+  const modeAfterSync = async (durationMs: number, offset: number) => {
+    await ask((done) => disk.write(file, offset, [new Uint8Array(1)], done));
+    vi.spyOn(fs, 'fdatasyncSync').mockImplementationOnce(() => void (nowMs += durationMs));
+    await ask((done) => disk.sync(file, done));
+    return disk.syncMode;
+  };
+  expect([await modeAfterSync(49, 0), await modeAfterSync(50, 1)]).toEqual(['inline', 'pool']);
+  disk.close(file);
+  await ask((done) => disk.unlock(`${directory}/lock`, done));
 });
 
 describe('a write that is synced in the same job', () => {

@@ -13,7 +13,7 @@ export class DirectoryCalls {
   readonly batches: PriorityCalls;
   readonly others: PriorityCalls;
 
-  constructor(gauge: Pick<SyncGauge, 'mode'>, stallMs: number, report: (text: string) => void) {
+  constructor(gauge: SyncGauge, stallMs: number, report: (text: string) => void) {
     let lastText = '';
     // Whatever keeps one thread from starting also hits the other.
     const reportOnce = (text: string): void => {
