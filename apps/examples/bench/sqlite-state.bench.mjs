@@ -102,7 +102,6 @@ function compareDates() {
   }
 }
 
-if (values.member === '') await import('../sqlite-storage/build-addon.mjs');
 if (values.dates) compareDates();
 else if (values.member === '') {
   const root = mkdtempSync(join(tmpdir(), 'quorate-sqlite-'));

@@ -4,9 +4,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createCluster, serviceProgram } from '@quorate/processes';
 import { expect, onTestFinished, test } from 'vitest';
-import { needsAddon } from './sqlite-storage/example.ts';
-
-needsAddon();
 
 const parts = `--parts=${fileURLToPath(new URL('../parts.config.mjs', import.meta.url))}`;
 

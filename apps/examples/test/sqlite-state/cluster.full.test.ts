@@ -1,8 +1,5 @@
 import { test } from 'vitest';
-import { needsAddon } from '../sqlite-storage/example.ts';
 import { ledgerCluster } from './ledger-cluster.ts';
-
-needsAddon();
 
 test('an imported database reaches a member that joins, and kill -9 of the leader during writes loses and repeats no row', async () => {
   const { start, kill, leader, during, expectAllRows } = await ledgerCluster('raft', 2);

@@ -4,11 +4,9 @@ import { freePorts } from '@quorate/processes';
 import { openNode } from '@quorate/server';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { sqliteClient, sqliteState } from '../../sqlite-state/src/state.mjs';
-import { needsAddon, scratch } from '../sqlite-storage/example.ts';
+import { scratch } from '../sqlite-storage/example.ts';
 import { blobs } from './blobs.ts';
 import { ledgerCluster } from './ledger-cluster.ts';
-
-needsAddon();
 
 test.each(['raft', 'multi-paxos', 'zab'])(
   'three members lose and repeat no row through an import, joins, kill -9 during writes, a backup and a restore: %s',

@@ -7,9 +7,6 @@ import { encodeText } from '@quorate/interface';
 import Sqlite from 'better-sqlite3';
 import { test, vi } from 'vitest';
 import { sqliteState, type Definition } from '../../sqlite-state/src/state.mjs';
-import { needsAddon } from '../sqlite-storage/example.ts';
-
-needsAddon();
 
 const numbers = {
   name: 'numbers',

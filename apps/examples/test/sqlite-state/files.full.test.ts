@@ -3,11 +3,8 @@ import { readdirSync, readFileSync, statfsSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { needsAddon } from '../sqlite-storage/example.ts';
 import { blobs } from './blobs.ts';
 import { opened } from './opened.ts';
-
-needsAddon();
 
 test('a WAL above 64 MiB holds commands back for one checkpoint, unless a reader pins it, ends a scrub, and is then reused', async () => {
   const state = await opened(blobs);

@@ -4,9 +4,7 @@ import { join } from 'node:path';
 import { freePorts } from '@quorate/processes';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
-import { example, needsAddon, scratch } from '../sqlite-storage/example.ts';
-
-needsAddon();
+import { example, scratch } from '../sqlite-storage/example.ts';
 
 const root = join(example, '../../..');
 const guide = readFileSync(join(root, 'docs/guides/state-on-disk.md'), 'utf8');
@@ -14,12 +12,11 @@ const commands = [...guide.matchAll(/^node (\S+)(.*)$/gmu)].map(([, program = ''
   join(root, program),
   ...words.split(' ').slice(1),
 ]);
-const [build = [], order = [], importing = []] = commands;
+const [order = [], importing = []] = commands;
 const run = (cwd: string, ...words: string[]): string => execFileSync(process.execPath, words, { cwd, encoding: 'utf8' });
 
 test("the guide's program keeps its orders across a restart", async () => {
   const [folder, [port]] = [scratch(), await freePorts(1)];
-  expect(run(folder, ...build)).toBe('');
   for (const output of ['1 tea\n', '2 tea\n1 tea\n'])
     expect(run(folder, ...order, '--url', `tcp://127.0.0.1:${port}`)).toBe(output);
 }, 120_000);

@@ -3,11 +3,8 @@ import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Sql } from '../../sqlite-state/src/state.mjs';
-import { needsAddon } from '../sqlite-storage/example.ts';
 import { anySql } from './any-sql.ts';
 import { opened } from './opened.ts';
-
-needsAddon();
 
 const upTo = (count: number): string => `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})`;
 const search = [

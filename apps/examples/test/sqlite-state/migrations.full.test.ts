@@ -3,11 +3,9 @@ import { join } from 'node:path';
 import { decodeText, encodeText, type CheckpointExport } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { Sql } from '../../sqlite-state/src/state.mjs';
-import { needsAddon, scratch } from '../sqlite-storage/example.ts';
+import { scratch } from '../sqlite-storage/example.ts';
 import { anySql } from './any-sql.ts';
 import { opened } from './opened.ts';
-
-needsAddon();
 
 const tables = (action = 'CASCADE'): string[] => [
   'CREATE TABLE customers (id INTEGER PRIMARY KEY, name TEXT)',

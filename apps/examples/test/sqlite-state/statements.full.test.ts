@@ -4,10 +4,8 @@ import { encodeText } from '@quorate/interface';
 import Sqlite from 'better-sqlite3';
 import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import type { Definition, Sql } from '../../sqlite-state/src/state.mjs';
-import { needsAddon, scratch } from '../sqlite-storage/example.ts';
+import { scratch } from '../sqlite-storage/example.ts';
 import { opened } from './opened.ts';
-
-needsAddon();
 
 const notes = {
   name: 'notes',

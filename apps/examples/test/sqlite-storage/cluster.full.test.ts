@@ -3,9 +3,7 @@ import { freePorts } from '@quorate/processes';
 import { expect, test } from 'vitest';
 import { storyProtocols } from '../../../../tests/support/story-protocols.ts';
 import { startMember, type MemberProcess } from '../start-member.ts';
-import { needsAddon, scratch } from './example.ts';
-
-needsAddon();
+import { scratch } from './example.ts';
 
 const start = (settings: object): Promise<MemberProcess> => startMember(new URL('member.mjs', import.meta.url), settings);
 

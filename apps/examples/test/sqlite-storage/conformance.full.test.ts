@@ -6,9 +6,6 @@ import { storageSuite, type StorageHarness } from '@quorate/conformance/storage'
 import type { Storage } from '@quorate/interface';
 import { test } from 'vitest';
 import { sqliteStorage } from '../../sqlite-storage/src/storage.mjs';
-import { needsAddon } from './example.ts';
-
-needsAddon();
 
 function openHarness(): Promise<StorageHarness> {
   const root = mkdtempSync(join(tmpdir(), 'quorate-sqlite-'));

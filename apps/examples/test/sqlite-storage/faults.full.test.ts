@@ -7,11 +7,9 @@ import type { Failure, SnapshotWriter } from '@quorate/interface';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
 import { sqliteStorage } from '../../sqlite-storage/src/storage.mjs';
-import { example, needsAddon, scratch } from './example.ts';
+import { example, scratch } from './example.ts';
 
 // What the conformance suite cannot see from outside: syncs, failed writes and corrupt bytes.
-needsAddon();
-
 /** Returns what a call passes to its callback, which this storage does at once. */
 function result<T>(call: (done: (value: T) => void) => void): T {
   let found: T | undefined;

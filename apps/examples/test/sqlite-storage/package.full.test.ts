@@ -3,9 +3,7 @@ import { copyFileSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '@quorate/processes';
 import { expect, test } from 'vitest';
-import { example, needsAddon, scratch } from './example.ts';
-
-needsAddon();
+import { example, scratch } from './example.ts';
 
 const root = join(example, '../../..');
 
@@ -16,13 +14,6 @@ function run(cwd: string, program: string, ...words: string[]): string {
 }
 
 const guide = readFileSync(join(root, 'docs/guides/plug-ins.md'), 'utf8');
-
-test('the command of the guide does nothing once the addon is compiled', () => {
-  const [, ...words] = /^node .*build-addon.*$/mu.exec(guide)?.[0].split(' ') ?? [];
-  // Without a PATH, there is no compiler.
-  expect(spawnSync(process.execPath, words, { cwd: root, env: {} }).status).toBe(0);
-  expect(words).toHaveLength(1);
-});
 
 test('the plug-in has the types of the published contract', () => {
   expect(run(example, process.execPath, join(root, 'node_modules/typescript/bin/tsc'))).toBe('');
