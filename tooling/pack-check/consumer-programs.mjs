@@ -17,7 +17,7 @@ process.exitCode = problems.length > 0 ? 1 : 0;
 }
 
 /**
- * A program that loads every entry with `require`, which Node 20.19 and newer allow for modules without top-level await, and then with
+ * A program that loads every entry with `require`, which Node allows for modules without top-level await, and then with
  * `import`. Both must return the same objects, because otherwise a program could load a package twice.
  */
 export function loadWithRequire(entries) {

@@ -52,7 +52,6 @@ export class World {
     this.ledger = new Ledger(() => this.time.nowMs);
     const { crc32 } = setup;
     this.crc32 = crc32;
-    // The spread comes last: in Node 20, adding fields after a spread gives each object its own hidden class, which slows every access.
     this.network = new SimNetwork({ crc32, scheduler: this.time, chance: this.chance, ...setup.network });
   }
 

@@ -112,7 +112,7 @@ export async function loadTransport(name: string, options: TransportOptions): Pr
   if (load === undefined) {
     return failure('E_TRANSPORT', `unknown transport "${name}". Use one of: ${transportNames.join(', ')}.`, 78);
   }
-  // Node 20 also reports the failed import of an addon as an uncaught exception, so it must not be tried.
+  // Checked before the import, whose error would not mention the permission model.
   if (name === 'zeromq' && 'permission' in process && !nodeOptions().includes('--allow-addons'))
     return failure(
       'E_TRANSPORT',

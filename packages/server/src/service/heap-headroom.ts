@@ -8,7 +8,7 @@ const checkEveryMs = 500;
 /** A process counts as busy if its event loop works for this long between two checks. One replica's counters say nothing about a node. */
 const busyMs = checkEveryMs / 10;
 /**
- * Under commands, more than 64 MiB is useless: Node 20 collects anyway once its buffers have grown by that much. The buffers used
+ * Under commands, more than 64 MiB is useless: V8 collects anyway once its buffers have grown by that much. The buffers used
  * to copy the state to a learner are short-lived and do not count towards that limit.
  */
 const headroomBytes = { commands: 64 * mib, copy: 192 * mib } as const;

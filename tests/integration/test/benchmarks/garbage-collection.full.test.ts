@@ -29,7 +29,7 @@ console.log(JSON.stringify({ full, gc: [typeof gc, runInNewContext('typeof gc')]
 await member.close();
 `;
 
-// By itself, Node 20 runs ten or more full collections here.
+// By itself, V8 runs ten or more full collections here.
 test('256 MiB of commands cause few full collections in an embedded member, and expose no gc', { timeout: 120_000 }, async () => {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-gc-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -1,4 +1,4 @@
-/** Node 20 runs a full garbage collection whenever its ArrayBuffers have grown by this much, regardless of the heap size. */
+/** V8 runs a full garbage collection whenever its ArrayBuffers have grown by about this much, regardless of the heap size. */
 const markBytes = 64 * 1024 * 1024;
 /** The fraction of a large store's records that may become garbage before a collection is worthwhile. */
 const garbageShare = 0.5;
