@@ -35,10 +35,12 @@ function entryPoints() {
 
 function writeTsconfig(files) {
   const path = join(cacheFolder, 'api-docs.tsconfig.json');
-  // TypeDoc runs on TypeScript 6, which has the features of ES2026 only under this name.
-  const compilerOptions = { lib: ['esnext'], types: ['node'], composite: false, noEmit: true, rootDir: root };
+  // TypeDoc runs on TypeScript 6, which has the features of ES2026 only under this name. It also rejects the other name in a
+  // file that is extended, so the settings are copied.
+  const base = readJson('tsconfig.base.json').compilerOptions;
+  const compilerOptions = { ...base, lib: ['esnext'], types: ['node'], composite: false, noEmit: true, rootDir: root };
   mkdirSync(cacheFolder, { recursive: true });
-  writeFileSync(path, JSON.stringify({ extends: '../tsconfig.base.json', compilerOptions, files }));
+  writeFileSync(path, JSON.stringify({ compilerOptions, files }));
   return path;
 }
 

@@ -24,7 +24,7 @@ export interface Presence {
    * the member proves that it was removed.
    */
   readonly configId: number;
-  /** True if the member understands {@link TransferRequest} and {@link TransferRefused}. */
+  /** True if the member understands `TransferRequest` and `TransferRefused`. */
   readonly takesTransfers?: boolean;
   /**
    * The name of the member that the sender prefers as the leader. Absent if it has no preference. If the sender itself comes later in
@@ -95,7 +95,7 @@ export interface TransferRequest {
   readonly to: MemberId;
 }
 
-/** The leader's refusal of the {@link TransferRequest} with this `token`. A request that starts a transfer gets no reply. */
+/** The leader's refusal of the `TransferRequest` with this `token`. A request that starts a transfer gets no reply. */
 export interface TransferRefused {
   readonly kind: 'transfer-refused';
   readonly token: number;
