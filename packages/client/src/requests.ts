@@ -23,10 +23,7 @@ export function commandsMessage(
     lengths: run.operations.map(({ body }) => body.length),
   };
   const slacksMs = slacksOf(run.operations, time.nowMs + message.deadlineMs, time.nowMs);
-  if (slacksMs === undefined) return message;
-  // Members of Preview 7 know only one slack, and must not drop a command that is sent only to fill its place in the session.
-  const slackMs = run.operations.some(({ done }) => done === undefined) ? 0 : slacksMs.reduce((a, b) => Math.min(a, b));
-  return { ...message, slacksMs, ...(slackMs > 0 && { slackMs }) };
+  return slacksMs === undefined ? message : { ...message, slacksMs };
 }
 
 /** Builds the message for a batch of reads. */

@@ -44,9 +44,9 @@ function headOf(message: RuntimeMessage): RuntimeHead {
     case 'snapshot-read':
       return { ...message, aheadBytes: message.aheadBytes };
     case 'client-commands': {
-      const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs, slacksMs = [] } = message;
+      const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slacksMs = [] } = message;
       // The writer leaves out a field that is undefined.
-      return { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs, slacksMs } as ClientCommandsHead;
+      return { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slacksMs } as ClientCommandsHead;
     }
     case 'client-queries': {
       const { kind, first, deadlineMs, lengths, slacksMs = [] } = message;
@@ -99,11 +99,10 @@ function messageOf(head: RuntimeHead): RuntimeMessage | undefined {
       return aheadBytes === undefined ? read : { ...read, aheadBytes };
     }
     case 'client-commands': {
-      const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slackMs, slacksMs } = head;
+      const { kind, session, first, lowestUnanswered, deadlineMs, lengths, id, slacksMs } = head;
       const message = { kind, session, first, lowestUnanswered, deadlineMs, lengths };
-      if (id === undefined && slackMs === undefined && slacksMs.length === 0) return message;
-      const slacks = { ...(slackMs !== undefined && { slackMs }), ...(slacksMs.length > 0 && { slacksMs }) };
-      return { ...message, ...(id !== undefined && { id }), ...slacks };
+      if (id === undefined && slacksMs.length === 0) return message;
+      return { ...message, ...(id !== undefined && { id }), ...(slacksMs.length > 0 && { slacksMs }) };
     }
     case 'client-queries': {
       if (!isOneOrTwo(head.consistency)) return undefined;

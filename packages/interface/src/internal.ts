@@ -1,5 +1,5 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
-export { advice, earlierAdvice, sharedStorageAdvice } from './advice/member-advice.ts';
+export { advice, sharedStorageAdvice } from './advice/member-advice.ts';
 export { nodeAdvice, nodesKeepProtocol, placementAdvice, placementCauses } from './advice/node-advice.ts';
 export { splitCode, textOf } from './advice/split-code.ts';
 export { filled, translator } from './advice/translator.ts';

@@ -38,7 +38,7 @@ export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 
    * applied the most. Call it on any member. It resolves with the new leader's name once that member leads.
    *
    * Rejects with `E_NOT_MEMBER` for an unknown name, `E_USAGE` for a learner or a core with a fixed leader, `E_UNAVAILABLE` if
-   * the target is down, `E_NOT_CAUGHT_UP` if it lags behind, `E_VERSION` if the leader runs an older release, and `E_NO_LEADER`
+   * the target is down, `E_NOT_CAUGHT_UP` if it lags behind, and `E_NO_LEADER`
    * or `E_TIMEOUT` after `timeoutMs` (default: `limits.requestTimeoutMs`). If the error's `outcome` is `unknown`, leadership may
    * have moved or still may.
    */

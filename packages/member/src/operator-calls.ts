@@ -46,7 +46,7 @@ export interface OperatorCalls {
    * Changes the protocol of the running cluster to one of the option `protocols`, and resolves once that protocol serves. Call it on any
    * member. Callers see at most a change of leader. `without` names members that may be down; they catch up from a snapshot when they return.
    *
-   * Rejects with `E_UNAVAILABLE` if another member is down, `E_NOT_CAUGHT_UP` if one lags, `E_VERSION` if one runs an older release,
+   * Rejects with `E_UNAVAILABLE` if another member is down, `E_NOT_CAUGHT_UP` if one lags,
    * `E_PROTOCOL` if one cannot run the protocol, `E_CHANGE_IN_PROGRESS` during a membership change, and `E_NO_LEADER` or `E_TIMEOUT` after
    * `timeoutMs` (default 30 000). If the error's `outcome` is `unknown`, repeat the call: it does nothing if the protocol runs already.
    *

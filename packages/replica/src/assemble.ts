@@ -184,7 +184,7 @@ function assembleBase<M>(options: ResolvedOptions<M>, later: () => MemberParts<M
   });
   const superseded = (peer: MemberId): void => links.endSuperseded(peer);
   const tracker = new IncarnationTracker(member, { worked: () => links.handshakes.worked(), superseded });
-  const features: Features<M> = new Features({ member, apply, tracker });
+  const features: Features<M> = new Features({ member, apply });
   const admission = new PeerAdmission(member, { features, linkedPeers });
   const links: Links<M> = new Links({ member, features, admission, tracker, listener: () => later().messages });
   const writer = new JournalWriter(member, tracker);

@@ -49,7 +49,6 @@ export class MemberRuntime<M> implements Replica {
       onTenure: (listener) => tenures.listen(listener),
       execute: (command, deadlineMs, options, done) => commands.submit(command, deadlineMs, options, done),
       commandIds: () => apply.commandIds.encode(),
-      commandIdObstacle: (peer) => features.obstacle('commandIds', peer),
       featureObstacle: (feature) => features.obstacle(feature as Feature),
       linkCauses: links.causes,
       confirm: (done) => reads.confirm(done),

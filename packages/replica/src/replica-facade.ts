@@ -15,8 +15,8 @@ export interface CallOptions {
 export interface ExecuteOptions extends CallOptions {
   /**
    * Makes the command safe to repeat, at any member: only the first command with this id is applied, and all get its reply. An id has up
-   * to 128 bytes, and is remembered for an hour or for the next 100 000 ids, whichever ends first. The call fails with `E_VERSION` until all
-   * members support ids, and with `E_SESSION_EXPIRED` if 16 MiB of later replies have displaced the first one. Default: no id.
+   * to 128 bytes, and is remembered for an hour or for the next 100 000 ids, whichever ends first. The call fails with
+   * `E_SESSION_EXPIRED` if 16 MiB of later replies have displaced the first one. Default: no id.
    */
   readonly id?: string;
 }
@@ -42,7 +42,7 @@ export interface ReplicaFacade {
    * member. Every replica from `createReplica` has this method.
    *
    * It rejects with `E_NOT_MEMBER` for an unknown name, `E_USAGE` for a learner, `E_UNAVAILABLE` if the target is down or there is
-   * no other voter, `E_NOT_CAUGHT_UP` if it lags behind, `E_VERSION` if the leader runs an older release, and with `E_NO_LEADER`,
+   * no other voter, `E_NOT_CAUGHT_UP` if it lags behind, and with `E_NO_LEADER`,
    * `E_TIMEOUT`, `E_ABORTED` or `E_STOPPED`. If the error's `outcome` is `unknown`, leadership may have moved or still may.
    */
   transferLeadership?(name?: string, options?: CallOptions): Promise<string>;

@@ -25,8 +25,6 @@ export interface ReplicaHooks {
   execute?(command: Uint8Array, deadlineMs: number, options: ExecuteOptions | undefined, done: Done): () => void;
   /** Returns the ids of the applied commands, as in `CapturedState.commandIds`. */
   commandIds?(): readonly Uint8Array[] | undefined;
-  /** Says why a member, or the given peer, could not read a command with an id. Undefined if there is no such member. */
-  commandIdObstacle?(peer?: MemberId): string | undefined;
   /** Says why a member could not follow a feature that the option `featureObstacle` was called with. Undefined if there is no such member. */
   featureObstacle?(feature: string): string | undefined;
   /** Says why peers are not connected. `isRefused` is true if no quorum can form until the settings of a member are corrected. */

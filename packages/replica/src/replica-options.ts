@@ -129,11 +129,9 @@ export interface ReplicaOptions<M> {
    */
   readonly versionLimit?: ((isLinked: (member: MemberId) => boolean) => number | undefined) | undefined;
   /**
-   * Says why the first command with an id must not be written, for a caller that knows about members which are not added yet. Default: the
-   * leader checks the releases of the current members.
+   * Says why a feature that changes what entries mean must not be used yet, for a caller that knows about members which are not added
+   * yet. It takes `ReplicaHooks.featureObstacle` of another replica. Default: the leader checks the releases of the current members.
    */
-  readonly commandIdObstacle?: (() => string | undefined) | undefined;
-  /** The same for each feature that changes what entries mean. It takes `ReplicaHooks.featureObstacle` of another replica. */
   readonly featureObstacle?: ((feature: string) => string | undefined) | undefined;
   /**
    * How long a starting member waits for peers that may know that its data directory is stale. It stops waiting once all peers
@@ -297,7 +295,6 @@ const table: OptionTable<ResolvedOptions<never>> = {
     newLifeId: undefined,
     peerProgress: undefined,
     versionLimit: undefined,
-    commandIdObstacle: undefined,
     featureObstacle: undefined,
     idRetentionMs: undefined,
     peerUrls: undefined,
@@ -355,7 +352,6 @@ const table: OptionTable<ResolvedOptions<never>> = {
     newLifeId: countOrNone,
     peerProgress: { type: 'function' },
     versionLimit: { type: 'function' },
-    commandIdObstacle: { type: 'function' },
     featureObstacle: { type: 'function' },
     graceMs: { from: 0, upTo: 3_600_000 },
     snapshotCount: count,

@@ -1,5 +1,5 @@
 import { crc32 } from '@quorate/interface';
-import type { CoreKind, Transport } from '@quorate/interface';
+import type { CoreKind } from '@quorate/interface';
 import { openMember } from '@quorate/member';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
@@ -7,7 +7,7 @@ import { createMachines } from '@quorate/simulator';
 import { describe, expect, test } from 'vitest';
 import type { Machine } from '../../src/lifecycle/cluster.ts';
 import { DirectedCluster } from '../fixtures/repair/directed-cluster.ts';
-import { hideRepairs, sameId } from '../fixtures/repair/repair-bugs.ts';
+import { sameId } from '../fixtures/repair/repair-bugs.ts';
 
 const withRepair = (selfRepair: unknown) => DirectedCluster.started({ options: { selfRepair } });
 const statusOf = ({ program }: Machine) => program?.handle.status();
@@ -87,23 +87,6 @@ test('a member repairs itself after the loss of its engine', async () => {
   cluster.mount(victim, { ...victim.mounted, engine: cluster.scene.newVolume() });
   await cluster.verify();
   expect(statusOf(victim)).toMatchObject({ repairs: { own: 1 } });
-});
-
-test('a repair waits until every member supports it', async () => {
-  let isOlder = true;
-  const cluster = await DirectedCluster.started({
-    open(launch, { name }, usual) {
-      if (isOlder && name === 'n1') hideRepairs((launch.options as { transport: Transport }).transport);
-      return usual(launch);
-    },
-  });
-  const victim = cluster.at(2);
-  restartDamaged(cluster, victim);
-  await untilLogged(cluster, victim, /not known to run a release that supports repairs: n1/u);
-  isOlder = false;
-  cluster.restart(cluster.at(0));
-  await cluster.verify();
-  expect(victim.failures).toBe(0);
 });
 
 test('without the option, the error about the damage points to it', async () => {

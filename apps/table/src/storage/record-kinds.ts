@@ -28,7 +28,7 @@ const item: ByteRecordKind = {
 
 /**
  * No space has the kind `fenced-item`. The directory lists the kinds of every node, even of one that is down or has no replica, so this one
- * shows which nodes support changes of indexes.
+ * shows which nodes support changes of indexes. Only Preview 8 still asks.
  */
 export const recordKinds: { readonly item: ByteRecordKind; readonly 'fenced-item': ByteRecordKind } = {
   item,

@@ -142,13 +142,13 @@ test('items and tokens still expire after the indexes have changed', async () =>
   expect(await records()).toBe(0);
 });
 
-test('changes are refused while a node is older, even one that is down, and work with a newer one down', async () => {
+test('changes are refused while a partition has its first version, and work afterwards with a node down', async () => {
   const older = { records: { item: { ...recordKinds.item, version: 1 } } };
   const { cluster, put, update, settle, keysIn } = await start({ nodes: { n1: {}, n2: {}, n3: older } });
   await put({ pk: 'a', colour: 'red' }, 'n3');
   cluster.crash('n3');
   await cluster.advance(3000);
-  expect((await errorOf(update(byColour))).message).toMatch(/once all nodes support it.*: n3$/);
+  expect((await errorOf(update(byColour))).message).toMatch(/has not switched to this release yet/);
   await cluster.restart('n3', { records: recordKinds });
   await cluster.advance(3000);
   cluster.crash('n3');

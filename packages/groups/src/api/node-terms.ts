@@ -1,8 +1,4 @@
-import { advice, earlierAdvice, translator } from '@quorate/interface/internal';
+import { advice, translator } from '@quorate/interface/internal';
 
 /** Rewrites the advice in an error or log line of a replica for a program that runs a node. */
-export const inNodeTerms: (text: string) => string = translator(
-  [...Object.values(advice), ...earlierAdvice],
-  ['operator', 'member'],
-  'node',
-);
+export const inNodeTerms: (text: string) => string = translator(Object.values(advice), ['operator', 'member'], 'node');

@@ -234,8 +234,6 @@ export class Router {
       return this.retry(call, own === undefined ? obstacle : textOf(this.local.refusal(group.id)));
     }
     const id = call.options?.id;
-    const obstacle = id === undefined ? undefined : this.context.directoryReplica.hooks?.commandIdObstacle?.(node);
-    if (obstacle !== undefined) return this.end(call, refused('E_VERSION', obstacle));
     const free = this.quotas.add(call) ? this.quotas.reserve(call, node) : undefined;
     if (free === undefined) return this.end(call, overloaded(describeSaturation(network)));
     const { operation, bytes, deadlineMs } = call;

@@ -36,11 +36,8 @@ export class PlacementTask {
   private readonly replacements: Backoff<true>;
   private readonly cutLinks: CutLinks;
   private readonly stopping = new Set<NodeId>();
-  /** The nodes that send reports by themselves. */
-  private readonly reporting = new Set<NodeId>();
   private readonly inherited: InheritedSilences;
   private readonly sharing: Alarm;
-  private nextPollMs = 0;
   private deadNodes: readonly NodeId[] = [];
   private entriesInFlight = 0;
   private isChangingDirectory = false;
@@ -63,11 +60,6 @@ export class PlacementTask {
 
   /** Returns false if the node must send a full report. */
   onReport(node: NodeId, report: Report): boolean {
-    this.reporting.add(node);
-    return this.take(node, report);
-  }
-
-  private take(node: NodeId, report: Report): boolean {
     if (report.isStopping === true) this.stopping.add(node);
     for (const reached of report.reachable) {
       this.silentSinceMs.delete(reached);
@@ -81,7 +73,6 @@ export class PlacementTask {
     if (isUp) this.silentSinceMs.delete(node);
     else this.observations.forget(node);
     this.stopping.delete(node);
-    this.reporting.delete(node);
     this.transfers.resetAll();
     if (isUp) this.shareSilences();
     this.wake();
@@ -106,7 +97,6 @@ export class PlacementTask {
       cutFrom: this.cutLinks.of(node.id, now),
       isSlow: this.observations.isSlow(node.id),
     }));
-    this.poll(nodes, now);
     // Until every node that is up has reported, the leaders and the failed replicas are only partly known.
     const isInformed = nodes.every(({ id, liveness }) => liveness !== 'up' || this.observations.has(id));
     const groups = [...directory.groups.values()]
@@ -124,23 +114,6 @@ export class PlacementTask {
     // A run takes time in proportion to the number of groups, so it is limited to a twentieth of this node's time.
     const endMs = host.monotonicMs();
     this.earliestRunMs = endMs + Math.max(electionTimeoutMs / 100, 19 * (endMs - now));
-  }
-
-  /** A ZAB node of an older release with a cut link may be unable to follow this leader, and so does not know where to report. */
-  private poll(nodes: readonly PlacerNode[], now: number): void {
-    const { requests, electionTimeoutMs } = this.context;
-    const mute = nodes.filter(
-      ({ id, liveness, cutFrom = [] }) => liveness === 'up' && cutFrom.length > 0 && !this.reporting.has(id),
-    );
-    if (mute.length === 0) return;
-    if (now >= this.nextPollMs) {
-      this.nextPollMs = now + electionTimeoutMs;
-      for (const { id } of mute)
-        requests.ask<Report>(id, 'status', null, this.nextPollMs, (_error, report) => {
-          if (report !== undefined && this.isUp(id) && !this.reporting.has(id)) this.take(id, report);
-        });
-    }
-    this.alarm.set(this.nextPollMs);
   }
 
   private isUp(node: NodeId): boolean {

@@ -1,4 +1,3 @@
-import { runtimeCodec } from '@quorate/codec-protobuf';
 import type {
   Lane,
   LinkId,
@@ -11,7 +10,6 @@ import type {
   TransportHandlers,
   TransportPeer,
 } from '@quorate/interface';
-import { announces } from '@quorate/replica/internal';
 import type { NodeId } from '../identifiers.ts';
 import { VirtualTransport } from './virtual-transport.ts';
 import type { TransportHub } from './virtual-transport.ts';
@@ -62,10 +60,7 @@ export class DirectoryTransport implements Transport {
       admit: (hello, credentials) => {
         const verdict = handlers.admit(hello, credentials);
         if ('refuse' in verdict || verdict.kind !== 'member') return verdict;
-        const node = hub.node(verdict.peer);
-        const message = runtimeCodec.decode(hello);
-        node.helloIncarnation = verdict.incarnation;
-        node.understandsFragments = message?.kind === 'hello' && announces(message, 'fragments');
+        hub.node(verdict.peer).helloIncarnation = verdict.incarnation;
         return verdict;
       },
       linkUp: (peer, link, kind) => {

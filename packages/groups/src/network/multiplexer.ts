@@ -76,7 +76,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
       host,
       maxFrameBytes: 2 * packetBytes,
       queueBytes: 16 * packetBytes,
-      understands: (node, kind) => kind === 'member' && this.node(node).understandsFragments,
+      understands: (_node, kind) => kind === 'member',
       heard: (link) => this.heard(link),
       saturated: (node, bytesPerSecond) => this.warnOfSaturation(this.node(node), bytesPerSecond),
     });

@@ -16,8 +16,6 @@ export class RemoteNode {
   isUnreachable = false;
   /** The incarnation in the last hello that was admitted. */
   helloIncarnation = 0;
-  /** True if that hello has announced fragments, and with them pieces of any size. */
-  understandsFragments = false;
   /** The node's name when its link last became saturated. Looking it up for each refused call would cost too much. */
   name = '';
   /** The incarnation of the last connection, if there was one. */

@@ -45,7 +45,7 @@ export function unsentBytes({ queuedBytes, queues }: Stream): number {
 export class SendQueues {
   /** The size of all queued records. */
   bytes = 0;
-  /** The most payload in the next packets. Older releases accept no other size than `packetBytes`. */
+  /** The most payload in the next packets. */
   pieceBytes: number = packetBytes;
   /** Records that open and close links. They precede all frames, so a link is open before its first frame arrives. */
   private readonly signals: Queue = { head: undefined, tail: undefined };

@@ -21,16 +21,9 @@ function isHealed(context: ControlContext | undefined): boolean {
  * Calls `done` with the reason why a damaged node must not be replaced now, if there is one. All its replicas go with it, so each of their
  * groups must be working without it. This node's copy of the directory must be current.
  */
-function repairProblem(
-  context: ControlContext | undefined,
-  node: NodeId,
-  older: Refusal | undefined,
-  done: (refusal: Refusal | undefined) => void,
-): void {
+function repairProblem(context: ControlContext | undefined, node: NodeId, done: (refusal: Refusal | undefined) => void): void {
   if (context === undefined) return done({ code: 'E_NOT_READY', text: 'this node is starting.' });
   const { directory, host, electionTimeoutMs } = context;
-  // Version 2 vouches for nodes that are down. It cannot be required, because a damaged node may keep it from becoming active.
-  if (directory.versionInForce < 2 && older !== undefined) return done(older);
   // The new id would not be draining, and would be given replicas again.
   if (directory.nodes.get(node)?.isDraining === true)
     return done({ code: 'E_PLACEMENT', text: 'the node is draining. Remove it, or end the drain.' });

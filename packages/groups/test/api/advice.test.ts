@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { advice, filled } from '@quorate/interface/internal';
 import { inOptionTerms } from '@quorate/member/internal';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { inNodeTerms } from '../../src/api/node-terms.ts';
 
 /** A text as it is written, sent and shown to an operator. The other wordings are given where they differ. `x` is any value. */
@@ -11,21 +11,15 @@ interface Recorded {
   readonly node?: string;
 }
 
-const { current, earlier } = JSON.parse(readFileSync(new URL('recorded-advice.json', import.meta.url), 'utf8')) as Record<
-  'current' | 'earlier',
-  readonly Recorded[]
->;
+const { current } = JSON.parse(readFileSync(new URL('recorded-advice.json', import.meta.url), 'utf8')) as {
+  readonly current: readonly Recorded[];
+};
 
-describe.each([
-  ['this release', current],
-  ['a peer of an earlier release', earlier],
-])('advice from %s', (_source, texts) => {
-  test.each(texts)('$written', ({ written, member = written, node = member }) => {
-    expect(inOptionTerms(written)).toBe(member);
-    expect(inNodeTerms(written)).toBe(node);
-    // A node's directory is an embedded member, and an error may pass a boundary both as an event and as an exception.
-    expect([inOptionTerms(member), inNodeTerms(member), inOptionTerms(node)]).toEqual([member, node, node]);
-  });
+test.each(current)('$written', ({ written, member = written, node = member }) => {
+  expect(inOptionTerms(written)).toBe(member);
+  expect(inNodeTerms(written)).toBe(node);
+  // A node's directory is an embedded member, and an error may pass a boundary both as an event and as an exception.
+  expect([inOptionTerms(member), inNodeTerms(member), inOptionTerms(node)]).toEqual([member, node, node]);
 });
 
 test('the record has every entry of the catalogue, as it is written', () => {

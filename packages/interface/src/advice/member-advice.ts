@@ -1,7 +1,7 @@
 /**
  * The advice about a member that differs between audiences. Code that fails writes an entry's first wording, which is also what peers
  * receive, and `translator` replaces it where the text reaches a program. A peer truncates a long refusal, so long advice consists of
- * several entries. If you reword an entry that peers send, keep its old wording in {@link earlierAdvice}.
+ * several entries.
  */
 export const advice = {
   // Adding and replacing members
@@ -150,14 +150,6 @@ export const advice = {
   useTcp: { operator: 'Use --transport tcp.', member: '' },
   orUseTcp: { operator: ', or use --transport tcp', member: '' },
 } as const;
-
-/** The advice that only members of earlier releases write, in their refusals. */
-export const earlierAdvice = [
-  { operator: 'or correct --initial-cluster.', member: 'or correct "members".' },
-  { operator: 'or another --initial-cluster-token', member: 'or another "token"' },
-  { operator: 'and another --data-dir', member: 'and another "directory"' },
-  { operator: '(lock service: ', member: '(other services: ' },
-] as const;
 
 /** What a node's storage advises in place of `lostDataAdvice`, if it has lost the data of the whole node or of one replica. */
 export const sharedStorageAdvice = {

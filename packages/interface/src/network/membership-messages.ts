@@ -24,7 +24,7 @@ export interface Presence {
    * the member proves that it was removed.
    */
   readonly configId: number;
-  /** True if the member understands `TransferRequest` and `TransferRefused`. */
+  /** Always true. Like the other `takes…` fields, it is sent only for Preview 8, which reads it in place of a bit in `Hello.features`. */
   readonly takesTransfers?: boolean;
   /**
    * The name of the member that the sender prefers as the leader. Absent if it has no preference. If the sender itself comes later in
@@ -87,7 +87,7 @@ export interface Progress {
   readonly lacksQuorum?: boolean;
 }
 
-/** Asks the leader to transfer its leadership. It is sent only to a member whose {@link Presence} sets `takesTransfers`. */
+/** Asks the leader to transfer its leadership. */
 export interface TransferRequest {
   readonly kind: 'transfer-asked';
   readonly token: number;

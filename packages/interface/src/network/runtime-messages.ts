@@ -88,7 +88,7 @@ export interface Hello {
       readonly witnessed?: { readonly known: readonly IncarnationHistory[] };
     };
   };
-  /** True if the sender understands `join`, whether or not it allows it. An older release ignores that field. */
+  /** Always true. It is sent for Preview 8, which reads it in place of the bit in `features`. */
   readonly takesJoins?: boolean;
   /** The memory that the sender has for the state. Absent if it has no limit, or runs an older release. */
   readonly memoryLimit?: MemoryUse;
@@ -98,13 +98,13 @@ export interface Hello {
   readonly history?: string;
   /** True if the sender has followed a change of protocol, so that its peers may run another protocol for a while. */
   readonly hasChangedProtocol?: boolean;
-  /** The sender's features as a set of bits, and what it knows of the other members. Absent up to Preview 5, which has only the `takes…` fields. */
+  /** The sender's features as a set of bits, and what it knows of the other members. Absent up to Preview 5. */
   readonly features?: { readonly own: number; readonly known: readonly MemberFeatures[] };
   /** The checksums of the types of commands that the sender's state declares. */
   readonly commandTypes?: string;
 }
 
-/** Tells a peer the id of the cluster's history, or the candidate for it that the sender has stored. It needs `Presence.takesHistory`. */
+/** Tells a peer the id of the cluster's history, or the candidate for it that the sender has stored. It needs the feature `history`. */
 export interface HistoryReport {
   readonly kind: 'history';
   readonly id: string;
@@ -165,7 +165,7 @@ export interface Forward {
   readonly kind: 'forward';
   readonly token: number;
   readonly lengths: readonly number[];
-  /** True if the sender understands {@link PrepareFailed}. */
+  /** Always true. A leader of Preview 8 sends {@link PrepareFailed} only if it is set. */
   readonly hearsUnprepared?: boolean;
   /**
    * The time that each command has left, or one time for all. A sender that gives these also understands `ForwardRefused.part`, and
@@ -275,11 +275,9 @@ export interface ClientCommands {
   /** The client has received the replies to all lower numbers, so the session may discard them. */
   readonly lowestUnanswered: number;
   readonly deadlineMs: number;
-  /** The callers give up this long before the deadline, so a command that has not run by then may be dropped. Default: 0. */
-  readonly slackMs?: number;
   /**
-   * The same for each command, in place of `slackMs`. It also covers commands whose callers have given up, which a member that knows
-   * only `slackMs` would drop again and again, although the session needs their numbers.
+   * For each command, how long before the deadline its caller gives up, so that it may be dropped if it has not run by then. This also
+   * covers commands whose callers have given up already, but whose numbers the session needs. Default: 0.
    */
   readonly slacksMs?: readonly number[];
   readonly lengths: readonly number[];

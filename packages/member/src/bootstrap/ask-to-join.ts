@@ -10,15 +10,8 @@ import type {
   TransportFailure,
   TransportHandlers,
 } from '@quorate/interface';
-import { advice, scaledWaitMs, splitCode } from '@quorate/interface/internal';
-import {
-  announces,
-  isJoinRefusal,
-  isMembersOnlyRefusal,
-  joinFeatures,
-  readRefusal,
-  withFeatures,
-} from '@quorate/replica/internal';
+import { scaledWaitMs, splitCode } from '@quorate/interface/internal';
+import { announces, joinFeatures, oldReleaseRefusal, readRefusal, withFeatures } from '@quorate/replica/internal';
 import type { KnownCluster } from '../repair/known-cluster.ts';
 import { anonymousHello, canFollow, withHistory } from './join-cluster.ts';
 import type { AssignedIdentity } from './join-cluster.ts';
@@ -57,10 +50,6 @@ export const quietMs = 5000;
 
 /** The refusals that a member would repeat. Anything else may pass, for example while the cluster starts or elects a leader. */
 const finalRefusal = /^E_(?:PERMISSION|CLUSTER_ID|PROTOCOL|SERVICE|VERSION|TLS_IDENTITY|MEMBER_EXISTS|TOO_LARGE|USAGE): /u;
-
-const oldRelease = `E_VERSION: the member runs a release that cannot let members join by themselves. Upgrade it and open it with { allowJoin: true }${advice.orAddMember.member}.`;
-
-const noRepairs = 'E_VERSION: the member runs a release that does not support repairs. Upgrade it.';
 
 const noLearners =
   'E_VERSION: the member runs a release that would make this one a voter. Upgrade it and open it with { allowJoin: true }, or call addMember with { learner: true } there and open this one with { existing: true }.';
@@ -186,8 +175,8 @@ function handlersOf(
     admit(bytes) {
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return refused('E_PROTOCOL: no member answers at this address.');
-      if (repair !== undefined && !announces(hello, 'repairs')) return refused(noRepairs);
-      if (!announces(hello, 'joins')) return refused(oldRelease);
+      const tooOld = oldReleaseRefusal(hello, hello.presence?.name ?? 'the member');
+      if (tooOld !== undefined) return refused(tooOld);
       // A member acts on the request only once the link is up, so after this refusal it adds nobody.
       if (asLearner && !announces(hello, 'learners')) return refused(noLearners);
       if (hello.hasChangedProtocol === true && !canFollow(hello, protocol, otherProtocols))
@@ -202,13 +191,7 @@ function handlersOf(
       if (typeof answer === 'object' && admitted?.machine !== undefined) onMachineName?.(admitted.machine.name);
       receive(typeof answer === 'object' ? withHistory(answer, admitted) : answer);
     },
-    // The first release takes the request for a native client that has dialled the wrong port, and later ones take a repair
-    // for a join.
-    trouble(_peer, warning) {
-      const { text } = readRefusal(warning);
-      if (repair === undefined) return receive(isMembersOnlyRefusal(text) ? oldRelease : text);
-      return receive(isMembersOnlyRefusal(text) || isJoinRefusal(text) ? noRepairs : text);
-    },
+    trouble: (_peer, warning) => receive(readRefusal(warning).text),
     unreachable: () => receive(undefined),
     linkDown: () => receive(undefined),
     linkUp: () => undefined,

@@ -1,6 +1,6 @@
-import { advice, earlierAdvice, translator } from '@quorate/interface/internal';
+import { advice, translator } from '@quorate/interface/internal';
 
-const translate = translator([...Object.values(advice), ...earlierAdvice], ['operator'], 'member');
+const translate = translator(Object.values(advice), ['operator'], 'member');
 
 /** Rewrites the advice in an error or log line for a program that embeds a member, which has options instead of flags. */
 export function inOptionTerms(text: string): string {

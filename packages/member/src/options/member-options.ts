@@ -70,8 +70,8 @@ export interface MemberOptions<M> {
    */
   readonly join?: string | readonly string[];
   /**
-   * With `join`: the member stays a learner, which receives the log but does not vote, until `promoteMember` is called. Opening fails
-   * with `E_VERSION` if the asked member runs an older release. Default false.
+   * With `join`: the member stays a learner, which receives the log but does not vote, until `promoteMember` is called.
+   * Default false.
    */
   readonly joinAsLearner?: boolean;
   /** How many milliseconds to keep asking the members in `join`. It does not limit catching up. Default 30 000. */

@@ -20,8 +20,6 @@ interface History {
   id: MemberId;
   replacedAtMs?: number;
   grantedId?: MemberId;
-  /** A damaged member has no link, but its request shows that its release supports repairs. */
-  hasAsked?: boolean;
   /** The last refusal, and the monotonic times of the first and the last request since the member last ran. */
   waiting?: (Refusal & { readonly firstAtMs: number; readonly lastAtMs: number }) | undefined;
 }
@@ -74,8 +72,6 @@ export class RepairGrants {
     const named = config.members.filter((info) => info.name === name);
     // The members of a new cluster ask each other before there is a quorum.
     if (cause === '' && !named.some((info) => hasRun(info, contacts))) return notMember(name);
-    const history = this.histories.get(name);
-    if (history !== undefined) history.hasAsked = true;
     if (isRepairable(cause, this.parts.options)) return undefined;
     return {
       code: 'E_PERMISSION',
@@ -106,10 +102,7 @@ export class RepairGrants {
       learners: withRole('learner'),
       expectedConfigId: config.id,
     } as const;
-    const older = this.versionRefusal(own, config, contacts);
-    return this.parts.check === undefined
-      ? done(older ?? swap)
-      : this.parts.check(own.id, older, (problem) => done(problem ?? swap));
+    return this.parts.check === undefined ? done(swap) : this.parts.check(own.id, (problem) => done(problem ?? swap));
   }
 
   refused(hello: Hello, { code, text }: Refusal): void {
@@ -143,24 +136,6 @@ export class RepairGrants {
       return { code: 'E_NOT_READY', text: `${name} is still connected. If it runs twice, stop one process.` };
     const text = tooSoon(host.monotonicMs() - (this.histories.get(name)?.replacedAtMs ?? Number.NEGATIVE_INFINITY), options);
     return text === undefined ? undefined : { code: 'E_QUOTA', text };
-  }
-
-  private versionRefusal(own: MemberInfo, { members }: Config, contacts: Contacts): Refusal | undefined {
-    const others = members.filter(({ name }) => name !== own.name);
-    const now = this.parts.host.monotonicMs();
-    // A member that has been away since this process started may never return to tell its release.
-    const isOverdue = now - (this.waitOf(own.name)?.firstAtMs ?? now) >= contacts.overdueMs;
-    const supports = ({ id, name }: MemberInfo): boolean =>
-      name === this.parts.self ||
-      contacts.takesRepairs(id) ||
-      this.histories.get(name)?.hasAsked === true ||
-      (isOverdue && !contacts.hasMet(id));
-    const unknown = others.filter((info) => stays(info) && hasRun(info, contacts) && !supports(info)).map(({ name }) => name);
-    if (unknown.length === 0) return undefined;
-    return {
-      code: 'E_NOT_READY',
-      text: `not known to run a release that supports repairs: ${unknown.join(', ')}. Upgrade and start, or remove, each of them.`,
-    };
   }
 }
 

@@ -19,7 +19,6 @@ function opened(options: object, context: Partial<ApplicationContext> = {}) {
   const defaults = {
     now: () => 0,
     recordCall: () => undefined,
-    allHavePreview5: () => true,
     mayPredatePreview5: () => true,
     versionError: (text: string) => new Error(text),
   };
@@ -66,12 +65,6 @@ describe('entries of an unknown release', () => {
     third.run('old', 'free c', 'book c');
     expect(third.machine.state()).toStrictEqual({ a: 'booked' });
     expect(decodeText(third.machine.prepare?.(encodeText('[]'), stamp) as Uint8Array)).toBe('[]');
-  });
-
-  it('are still written while a member has the older rule', () => {
-    const { run, machine } = opened({ undefinedInOldEntries: 'keep' }, { allHavePreview5: () => false });
-    run('new', 'free a', 'book a');
-    expect(machine.state()).toEqual({ a: 'booked' });
   });
 });
 

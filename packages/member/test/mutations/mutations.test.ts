@@ -1,4 +1,3 @@
-import { runtimeCodec } from '@quorate/codec-protobuf';
 import type { ConsensusError, CoreKind, Stamp } from '@quorate/interface';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { defineState, type MemberOf, type Output } from '../../src/index.ts';
@@ -182,21 +181,4 @@ it('a mutation gets the command from prepare, and an unknown type is refused', a
   await cluster.send('a', { type: 'add', item: 1 });
   await expect(cluster.send('a', draw)).rejects.toThrow('"draw" (allowed: add)');
   expect(await cluster.states()).toEqual([{ list: [2] }]);
-});
-
-it('no patch is written while a member could not read it', async () => {
-  const cluster = new Deployed({ state: notes });
-  for (const name of ['a', 'b']) await cluster.open(name);
-  const transport = cluster.network.transport('memory://c');
-  const start = transport.start.bind(transport);
-  transport.start = (handlers, done) => {
-    const hello = runtimeCodec.decode(handlers.hello);
-    if (hello?.kind !== 'hello') throw new Error('The transport was started without a hello.');
-    const { features: _features, ...older } = hello;
-    return start({ ...handlers, hello: runtimeCodec.encode(older) }, done);
-  };
-  await cluster.open('c', { transport });
-  await cluster.states();
-  await cluster.lead('a');
-  await expect(cluster.send('a', draw)).rejects.toMatchObject({ code: 'E_VERSION', outcome: 'not-applied' });
 });

@@ -33,8 +33,6 @@ function decision(
   const contacts = {
     hasRun: (id: number) => ran.includes(id),
     isLinked: (id: number) => linked.includes(id),
-    takesRepairs: () => true,
-    hasMet: () => true,
     isOverdue: () => false,
     overdueMs: 60_000,
   };

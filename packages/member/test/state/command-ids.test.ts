@@ -1,4 +1,3 @@
-import { runtimeCodec } from '@quorate/codec-protobuf';
 import { raft } from '@quorate/raft';
 import { describe, expect, test } from 'vitest';
 import { Cluster, counter, protocols } from '../fixtures/cluster.ts';
@@ -84,70 +83,4 @@ test.each(['', 7, null, 'é'.repeat(65), '\uD800'])('the id %j is refused', asyn
   const cluster = await new Cluster({}, ['a']).start();
   await expect(executeAt(cluster, 'a', id)).rejects.toMatchObject({ code: 'E_USAGE' });
   expect(await executeAt(cluster, 'a', 'é'.repeat(64))).toBe(1);
-});
-
-/** Opens a member whose hello lacks the support for ids. */
-function openOlder(cluster: Cluster, name: string, options: object = {}) {
-  const transport = cluster.network.transport(`memory://${name}`);
-  const start = transport.start.bind(transport);
-  transport.start = (handlers, done) => {
-    const hello = runtimeCodec.decode(handlers.hello);
-    start(
-      { ...handlers, hello: runtimeCodec.encode({ ...hello, presence: { ...hello.presence, takesCommandIds: undefined } }) },
-      done,
-    );
-  };
-  return cluster.open(name, { ...options, transport });
-}
-
-test('ids are refused by name while a member is older, which is itself refused once ids are used', async () => {
-  const cluster = new Cluster();
-  await cluster.open('a');
-  await cluster.open('b');
-  await openOlder(cluster, 'c');
-  const refusal = { code: 'E_VERSION', outcome: 'not-applied', message: expect.stringContaining('c runs an older release') };
-  for (const leader of ['a', 'c']) {
-    await cluster.world.run(cluster.get('a').ready());
-    await cluster.world.run(cluster.get('a').transferLeadership(leader));
-    for (const name of ['a', 'b']) await expect(executeAt(cluster, name, 'x')).rejects.toMatchObject(refusal);
-  }
-  await cluster.world.run(cluster.get('c').close());
-  await cluster.world.run((await cluster.open('c')).ready());
-  expect(await executeAt(cluster, 'c', 'x')).toBe(1);
-  await cluster.world.run(cluster.get('c').close());
-  await expect(openOlder(cluster, 'c')).rejects.toThrow(/^E_VERSION: .*commands with ids.*Upgrade c/u);
-});
-
-test('the release of a member that is down is remembered across restarts, also by a member that has missed its upgrade', async () => {
-  const cluster = new Cluster();
-  const waitsFor = (name: string) =>
-    cluster
-      .get(name)
-      .status()
-      .pendingFeatures?.find(({ feature }) => feature === 'commandIds')?.waitsFor;
-  const restart = async (down: string[], up: string[]) => {
-    for (const name of down) await cluster.world.run(cluster.get(name).close());
-    for (const name of up) await cluster.open(name);
-    for (const name of up) await cluster.world.run(cluster.get(name).ready());
-  };
-  await openOlder(cluster, 'c');
-  await restart([], ['a', 'b']);
-  await restart(['c', 'a', 'b'], ['a', 'b']);
-  expect([waitsFor('a'), waitsFor('b')]).toEqual([['c'], ['c']]);
-  await expect(executeAt(cluster, 'a', 'x')).rejects.toMatchObject({ code: 'E_VERSION' });
-  await restart(['a'], ['c']);
-  await restart(['b', 'c'], ['a', 'b']);
-  expect([waitsFor('a'), waitsFor('b')]).toEqual([undefined, undefined]);
-  expect(await executeAt(cluster, 'a', 'x')).toBe(1);
-});
-
-test('a member that is remembered as older can be excused from a change of protocol', async () => {
-  const cluster = new Cluster({ protocols: protocols.slice(1).map(([, core]) => core()) });
-  await openOlder(cluster, 'c');
-  for (const name of ['a', 'b']) await cluster.open(name);
-  for (const name of ['a', 'b', 'c']) await cluster.world.run(cluster.get(name).ready());
-  await expect(cluster.world.run(cluster.get('a').changeProtocol('zab'))).rejects.toThrow(/older release.* c\./u);
-  for (const name of ['c', 'a']) await cluster.world.run(cluster.get(name).close());
-  await cluster.world.run((await cluster.open('a')).changeProtocol('zab', { without: ['c'] }));
-  expect(cluster.get('a').status().protocol).toBe('zab');
 });

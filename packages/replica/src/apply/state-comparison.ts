@@ -1,6 +1,5 @@
 import type { MemberId, StateHash } from '@quorate/interface';
 import { differenceAdvice } from '../divergence/difference.ts';
-import type { PeerFeatures } from '../features/features.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
@@ -18,7 +17,6 @@ type Round = Map<MemberId, number>;
  */
 export class StateComparison<M> {
   private readonly member: Member<M>;
-  private readonly features: PeerFeatures;
   private readonly links: PeerLinks;
   private readonly rounds = new Map<number, Round>();
   /** The newest result for each member. */
@@ -27,10 +25,9 @@ export class StateComparison<M> {
   private reportedOrdinal = 0;
 
   /** `onHashes` gets the newest round with this member's hash, unless `compareStates` judges the states by a hash of its own. */
-  constructor(parts: { member: Member<M>; features: PeerFeatures; links: PeerLinks }, onHashes: StateComparison<M>['onHashes']) {
+  constructor(parts: { member: Member<M>; links: PeerLinks }, onHashes: StateComparison<M>['onHashes']) {
     this.onHashes = onHashes;
     this.member = parts.member;
-    this.features = parts.features;
     this.links = parts.links;
   }
 
@@ -49,7 +46,7 @@ export class StateComparison<M> {
 
   /** Called for each ordinal, even if the state machine did not see its entry, so that no comparison is left out. */
   applied(ordinal: number): void {
-    const { member, features, links } = this;
+    const { member, links } = this;
     const { compareStatesEvery: every, self } = member.options;
     // Entries that are replayed at startup were already compared in an earlier incarnation.
     if (ordinal % every !== 0 || member.state !== 'running') return;
@@ -59,7 +56,7 @@ export class StateComparison<M> {
     this.receive(self, message);
     for (const peer of links.peers()) {
       const link = links.linkOf(peer);
-      if (link !== undefined && features.has(peer, 'stateHashes')) links.sendRuntime(link, 'control', message, []);
+      if (link !== undefined) links.sendRuntime(link, 'control', message, []);
     }
   }
 

@@ -253,7 +253,7 @@ export class NativeClientServer<M> {
       }
       if (token === answers.missing) answers.missing = Number.POSITIVE_INFINITY;
       answers.expect(token, length);
-      const slackMs = message.slacksMs?.[token - message.first] ?? message.slackMs;
+      const slackMs = message.slacksMs?.[token - message.first];
       if (id !== undefined) {
         const done: Done = (error, result) => answers.answer(token, error, result, true);
         const stored = storedId(id, guard?.owner ?? '');

@@ -96,6 +96,7 @@ export class Forwarding<M> {
       kind: 'forward',
       token,
       lengths: batch.lengths,
+      // Nothing here reads this, but a leader of Preview 8 reports failures of `prepare` only if it is set.
       hearsUnprepared: true,
       timeoutsMs: batch.timeoutsMs,
     };
@@ -166,12 +167,11 @@ export class Forwarding<M> {
     }
   }
 
-  refuse({ link, message: { token, lengths, timeoutsMs }, from, to }: BatchPart, code: ConsensusErrorCode): void {
+  refuse({ link, message: { token, lengths }, from, to }: BatchPart, code: ConsensusErrorCode): void {
     this.member.counters.refused += 1;
     const refusal = { kind: 'forward-refused', token, code, leader: this.member.role?.leader } as const;
     if (to - from === lengths.length) this.links.sendRuntime(link, 'log', refusal, []);
-    // An older member would send the whole batch again. It is not told, so its callers get the outcome `unknown`.
-    else if (timeoutsMs !== undefined) this.links.sendRuntime(link, 'log', { ...refusal, part: { from, to } }, []);
+    else this.links.sendRuntime(link, 'log', { ...refusal, part: { from, to } }, []);
   }
 
   /**

@@ -4,7 +4,6 @@ import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds, EnvelopeReader, hasId } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';
 import { applicationOf, type Patches, type Shape } from '../deploys/application.ts';
-import type { Features } from '../features/features.ts';
 import type { Member } from '../member.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import { tooLate } from '../intake/backlog.ts';
@@ -15,7 +14,6 @@ import { prepareCommand, wrongLeader, type PrepareParts } from './prepare-comman
 export type PatchParts<M> = PrepareParts<M> & {
   readonly member: Member<M>;
   readonly apply: Uses<Apply<M>, 'sessions' | 'commandIds' | 'tenure'>;
-  readonly features: Uses<Features<M>, 'entryObstacle'>;
   readonly links: PeerLinks;
 };
 
@@ -53,11 +51,6 @@ export class PatchProposals<M> {
     this.longCalls = new LongCalls(parts.member, parts.links);
   }
 
-  /** False while the functions of existing data run as commands, because a member could not read a patch. */
-  get isOn(): boolean {
-    return this.patches.isOpen || this.patches.history !== 'commands' || this.obstacle() === undefined;
-  }
-
   /** Begins a chain if possible, and returns true while commands must wait for that. */
   holdsCommands(hasOpenRuns: boolean): boolean {
     const { member, apply } = this.parts;
@@ -66,7 +59,6 @@ export class PatchProposals<M> {
     this.role = member.role;
     if (this.patches.isOpen || !member.leading) return false;
     if (member.role?.settled !== true) return true;
-    if (this.obstacle() !== undefined) return false;
     if (hasOpenRuns || apply.applied < (member.core?.status().last ?? 0)) return true;
     this.claims.clear();
     this.ordinal = this.index = 0;
@@ -100,7 +92,7 @@ export class PatchProposals<M> {
     const { member, apply } = this.parts;
     const { reader, patches } = this;
     if (member.wrongState !== undefined) return wrongLeader(member);
-    const obstacle = patches.isOpen ? this.shapeObstacle() : this.obstacle();
+    const obstacle = this.shapeObstacle();
     if (obstacle !== undefined) return member.error('E_VERSION', obstacle, 'not-applied');
     invariant(patches.isOpen && reader.read(envelope) === 'ok', 'only a valid command joins a chain that has begun');
     const tooOld = this.shape?.versionProblem();
@@ -130,10 +122,6 @@ export class PatchProposals<M> {
   ran(durationMs: number): void {
     if (this.hasRun) this.longCalls.ran(this.reader, durationMs);
     this.hasRun = false;
-  }
-
-  private obstacle(): string | undefined {
-    return this.patches.history === 'patches' ? undefined : this.parts.features.entryObstacle('patches');
   }
 
   private shapeObstacle(): string | undefined {

@@ -146,8 +146,6 @@ export interface ApplicationContext {
   wake(): void;
   /** Returns the name of a member whose program is known to lack a type of command. */
   memberLacking(type: string): string | undefined;
-  /** True if no member runs a release before Preview 5. */
-  allHavePreview5(): boolean;
   /** True if no member runs a release up to Preview 8. */
   allAreAfterPreview8(): boolean;
   /** True if a release before Preview 5 may have applied the current entry on this member. */

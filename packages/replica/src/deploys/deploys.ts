@@ -5,7 +5,7 @@ import { comparesStates } from '../features/feature-table.ts';
 import type { Features } from '../features/features.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
-import { commandIdDiskMark } from '../older-releases/implied-features.ts';
+import { commandIdDiskMark } from '../old-data/disk-mark.ts';
 import type { ClusterClock } from '../time/cluster-clock.ts';
 import { applicationOf } from './application.ts';
 import { DeploySnapshots, type DeploySnapshotParts } from './deploy-snapshots.ts';
@@ -51,8 +51,6 @@ export function assembleDeploys<M>(parts: DeployParts<M>): Deploys<M> {
     upgradeRoom: () => member.memory.upgradeRoom(),
     wake: () => member.wakeControl(),
     memberLacking: (type) => features.memberLacking(type),
-    // Commands with ids came with Preview 5.
-    allHavePreview5: () => features.entryObstacle('commandIds') === undefined,
     allAreAfterPreview8: () => features.entryObstacle('idRetention') === undefined,
     mayPredatePreview5: () => !apply.commandIds.isUsed && member.identity?.diskId.includes(commandIdDiskMark) !== true,
   });

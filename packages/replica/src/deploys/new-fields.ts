@@ -15,7 +15,7 @@ export interface NewFieldParts<M> {
   readonly member: Member<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'tenure' | 'isBeforeFirstCommand'>;
   readonly proposals: Uses<Proposals<M>, 'submit'>;
-  readonly patches: Uses<PatchProposals<M>, 'isOn' | 'holdsCommands'> | undefined;
+  readonly patches: Uses<PatchProposals<M>, 'holdsCommands'> | undefined;
   readonly staging: Uses<Staging<M>, 'proposeAhead' | 'runs'>;
   readonly features: PeerFeatures;
   readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls'>;
@@ -57,7 +57,7 @@ export class NewFields<M> {
   private get isDue(): boolean {
     const { member, patches } = this.parts;
     const isUntried = member.leading && member.state === 'running' && this.storedIn !== member.role;
-    return isUntried && this.application.shape.needsPatch && patches?.isOn === true;
+    return isUntried && this.application.shape.needsPatch && patches !== undefined;
   }
 
   private get needsSnapshot(): boolean {

@@ -4,7 +4,6 @@ import type { Proposals } from '../commands/proposals.ts';
 import type { Staging } from '../intake/staging.ts';
 import type { Uses } from '../components.ts';
 import type { CoreDriver } from '../core-driver.ts';
-import type { Features } from '../features/features.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { Member } from '../member.ts';
 import type { Membership } from '../membership/membership.ts';
@@ -20,7 +19,6 @@ export interface EraParts<M> {
   readonly proposals: Uses<Proposals<M>, 'endEra'>;
   readonly staging: Uses<Staging<M>, 'proposeOwn'>;
   readonly writer: Uses<JournalWriter<M>, 'enter' | 'appendOwn'>;
-  readonly features: Uses<Features<M>, 'supportOf'>;
   readonly member: Member<M>;
   readonly membership: Uses<Membership<M>, 'dropUnapplied'>;
   readonly links: PeerLinks & Uses<Links<M>, 'causes' | 'attachAll' | 'eraOf'>;

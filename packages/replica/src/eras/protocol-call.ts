@@ -135,16 +135,11 @@ export class ProtocolCall<M> {
 
   private refusal(target: CoreKind<M>): Refusal | undefined {
     const { roster, options, protocols } = this.setting.parts.member;
-    const { config, presences } = roster;
+    const { config } = roster;
     const all = config.members.map(({ id }) => id);
     const unknown = this.change.without?.find((name) => all.every((id) => memberName(config, id) !== name));
     if (unknown !== undefined)
       return { code: 'E_USAGE', text: `there is no member ${JSON.stringify(unknown)}. Choose from: ${this.namesOf(all)}.` };
-    // A member that has not connected is either waited for below, or excused and then not checked.
-    const { features } = this.setting.parts;
-    const older = this.namesOf(all.filter((id) => presences.has(id) && features.supportOf(id, 'protocolChange') === 'lacking'));
-    if (older !== '')
-      return { code: 'E_VERSION', text: `an older release, which cannot change its protocol, runs on ${older}. Upgrade it.` };
     const problem = target.votersProblem?.(config.voters.length);
     if (problem !== undefined) return { code: 'E_USAGE', text: `${problem}.` };
     const needed = this.needed();

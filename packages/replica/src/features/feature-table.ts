@@ -5,8 +5,7 @@ import { applicationOf } from '../deploys/application.ts';
 
 /** The replicated state that shows whether a feature is active. */
 export interface FeatureState {
-  readonly commandIds: { readonly isUsed: boolean; readonly retentionMs: number };
-  readonly protocols: { readonly eraNumber: number };
+  readonly commandIds: { readonly retentionMs: number };
 }
 
 /** The part of a member that decides which features it offers. */
@@ -29,35 +28,41 @@ interface FeatureRule {
   readonly isActive?: (state: FeatureState) => boolean;
 }
 
+/**
+ * The bits of features that Preview 8 has whatever its options. Members before it are refused, so nothing asks for these features. They
+ * are still announced, because Preview 8 asks. No other feature may take their bits, because data directories store them.
+ */
+const settledBits = {
+  membership: 0,
+  stateHashes: 1,
+  transfers: 2,
+  joins: 3,
+  commandIds: 7,
+  protocolChange: 8,
+  clocks: 9,
+  patches: 11,
+  fragments: fragmentsBit as number,
+  fillers: 16,
+} as const;
+
+/** The set of those features, which every hello includes. */
+export const settledFeatures: number = Object.values(settledBits).reduce((set, bit) => set | (1 << bit), 0);
+
+/** True if the features of a member are those of Preview 7 or an earlier release. Preview 8 was the first with fillers. */
+export function predatesPreview8(set: number): boolean {
+  return (set & (1 << settledBits.fillers)) === 0;
+}
+
 const table = {
-  membership: { bit: 0, ofAll: 'membership changes' },
-  stateHashes: { bit: 1 },
-  transfers: { bit: 2 },
-  joins: { bit: 3 },
   // A node cannot ask to stay a learner.
   learners: {
     bit: 4,
     isOffered: ({ options, share }: Setting): boolean => options.allowJoin !== undefined && share === undefined,
   },
-  // The members of a node's groups are replaced by the placer.
-  repairs: { bit: 5, ofAll: 'self-repair', isOffered: ({ share }: Setting): boolean => share === undefined },
+  // Only Preview 8 asks for this. The members of a node's groups are replaced by the placer.
+  repairs: { bit: 5, isOffered: ({ share }: Setting): boolean => share === undefined },
   history: { bit: 6, ofAll: 'history id', isOffered: ({ keepsHistory }: Setting): boolean => keepsHistory },
-  commandIds: {
-    bit: 7,
-    ofAll: 'commands with ids',
-    entries: ['idCommand', 'keptIdCommand'],
-    isActive: (state: FeatureState): boolean => state.commandIds.isUsed,
-  },
-  // A seal is not listed in `entries`, because the caller of a change may excuse members that are down.
-  protocolChange: {
-    bit: 8,
-    ofAll: 'change of protocol',
-    isActive: (state: FeatureState): boolean => state.protocols.eraNumber > 0,
-  },
-  clocks: { bit: 9 },
   upgradeTrials: { bit: 10, isOffered: ({ options }: Setting): boolean => applicationOf(options.stateMachine) !== undefined },
-  // The directory of a node answers for its groups, so every state machine offers this.
-  patches: { bit: 11, ofAll: 'mutations' },
   // Nothing waits for this. It shows in the status which members still have `commands`.
   mutations: {
     bit: 14,
@@ -66,8 +71,6 @@ const table = {
   },
   stateChecks: { bit: 12, isOffered: ({ options }: Setting): boolean => options.stateMachine.compareStates === true },
   stateRepairs: { bit: 13, isOffered: ({ options }: Setting): boolean => comparesStates(options) },
-  // Until every member has this, a late command of a client's session runs.
-  fillers: { bit: 16 },
   // The journal's record of the state's hash and verdict. It is local, but an earlier release cannot open it.
   checkedStates: { bit: 18 },
   // Until every member has this, the leader turns each `keptIdCommand` into an `idCommand`.
@@ -78,7 +81,6 @@ const table = {
   },
   // Until every member has this, a full table of sessions ends the oldest ones, instead of dropping their replies.
   keptSessions: { bit: 19 },
-  fragments: { bit: fragmentsBit as number },
 } as const;
 
 export type Feature = keyof typeof table;
@@ -93,9 +95,9 @@ export const featureOfEntry: readonly (Feature | undefined)[] = Array.from({ len
   allFeatures.find((feature) => featureTable[feature].entries?.some((entry) => envelopeKinds[entry] === kind)),
 );
 
-/** Returns the set of the features that match. */
+/** Returns the set of the settled features and those that match. */
 export function featureSet(matches: (feature: Feature) => boolean): number {
-  return allFeatures.reduce((set, feature) => (matches(feature) ? set | (1 << featureTable[feature].bit) : set), 0);
+  return allFeatures.reduce((set, feature) => (matches(feature) ? set | (1 << featureTable[feature].bit) : set), settledFeatures);
 }
 
 interface ComparingOptions {

@@ -2,7 +2,6 @@ import type { Hello, Identity, MemberFeatures, MemberId, MemberInfo } from '@quo
 import { commandTypesOf, hasCommandType } from '../deploys/command-types.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
-import { impliedFeatures } from '../older-releases/implied-features.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
 import { allFeatures, type Feature, featureSet, type FeatureState, featureTable, hasFeature } from './feature-table.ts';
 import { announces, featuresIn } from './hello-features.ts';
@@ -12,8 +11,7 @@ const maxRecordedTypesLength = 512;
 
 interface FeatureParts<M> {
   readonly member: Member<M>;
-  readonly apply: Pick<FeatureState, 'commandIds'>;
-  readonly tracker: { knows(peer: MemberId): boolean };
+  readonly apply: FeatureState;
 }
 
 /** What most components need to know: whether a connected peer understands a message. */
@@ -30,7 +28,6 @@ export class Features<M> {
   readonly own: number;
   readonly commandTypes: string | undefined;
   private readonly parts: FeatureParts<M>;
-  private readonly state: FeatureState;
   /** The features in each peer's latest hello to this process. */
   private readonly announced = new Map<MemberId, number>();
   /** The command types in each peer's latest hello, if this member's commands have types. */
@@ -40,11 +37,10 @@ export class Features<M> {
   private stored: readonly MemberFeatures[] = this.known;
 
   constructor(parts: FeatureParts<M>) {
-    const { member, apply } = parts;
+    const { member } = parts;
     this.parts = parts;
     this.commandTypes = commandTypesOf(member.options.stateMachine);
     this.announcedTypes = this.commandTypes === undefined ? undefined : new Map();
-    this.state = { commandIds: apply.commandIds, protocols: member.protocols };
     this.own = featureSet((feature) => featureTable[feature].isOffered?.(member) ?? true);
   }
 
@@ -101,14 +97,11 @@ export class Features<M> {
 
   /** Says what is known of a member, which may be down. */
   supportOf(id: MemberId, feature: Feature): 'supported' | 'lacking' | 'unknown' | 'never-run' {
-    const { member, tracker } = this.parts;
-    const { options, identity, roster, history } = member;
+    const { options, identity, roster } = this.parts.member;
     const set = id === options.self ? this.own : (this.announced.get(id) ?? this.recordOf(id)?.features);
     if (set !== undefined) return hasFeature(set, feature) ? 'supported' : 'lacking';
     const diskId = identity?.peerDisks.get(id) ?? roster.info(id)?.diskId ?? '';
-    if (diskId === '') return 'never-run';
-    const implied = impliedFeatures({ diskId, hasIncarnations: tracker.knows(id) }, { config: roster.config, history });
-    return hasFeature(implied, feature) ? 'supported' : 'unknown';
+    return diskId === '' ? 'never-run' : 'unknown';
   }
 
   /** Returns the members that hold a feature back. */
@@ -133,8 +126,7 @@ export class Features<M> {
   /** Says why this leader must not propose an entry of the feature. Returns undefined if it may. */
   entryObstacle(feature: Feature): string | undefined {
     if (this.isActive(feature)) return undefined;
-    const { commandIdObstacle, featureObstacle } = this.parts.member.options;
-    if (feature === 'commandIds' && commandIdObstacle !== undefined) return commandIdObstacle();
+    const { featureObstacle } = this.parts.member.options;
     return featureObstacle === undefined ? this.obstacle(feature) : featureObstacle(feature);
   }
 
@@ -154,13 +146,13 @@ export class Features<M> {
   }
 
   status(): Pick<ReplicaStatus, 'pendingFeatures'> {
-    const { roster, share, options } = this.parts.member;
+    const { roster, share, options, history } = this.parts.member;
     const hasAll = ({ id }: MemberInfo): boolean => id === options.self || this.announced.get(id) === this.own;
     if (roster.config.members.every(hasAll)) return {};
     // The directory of a node reports the features of releases. Only its groups know which programs have mutations.
     const pendingFeatures = (share === undefined ? allFeatures : (['mutations'] as const))
-      // Only a state with mutations waits for patches, and it shows that as `mutations`.
-      .filter((feature) => feature !== 'patches')
+      // An agreed id waits for nobody, although the data of Previews 1 to 5 has no record of what a member that is down supports.
+      .filter((feature) => feature !== 'history' || history === undefined)
       .filter((feature) => 'ofAll' in featureTable[feature] && hasFeature(this.own, feature) && !this.isActive(feature))
       .map((feature) => ({ feature, waitsFor: this.behind(feature).map((id) => memberName(roster.config, id)) }))
       .filter(({ waitsFor }) => waitsFor.length > 0);
@@ -168,7 +160,7 @@ export class Features<M> {
   }
 
   private isActive(feature: Feature): boolean {
-    return featureTable[feature].isActive?.(this.state) === true;
+    return featureTable[feature].isActive?.(this.parts.apply) === true;
   }
 
   private recordOf(id: MemberId): MemberFeatures | undefined {

@@ -1,13 +1,22 @@
 import type { Hello } from '@quorate/interface';
 import { applicationOf } from '../deploys/application.ts';
-import { releasedFlagsIn, withReleasedFlags } from '../older-releases/hello-flags.ts';
-import { type Feature, featureSet, featureTable, hasFeature } from './feature-table.ts';
+import { type Feature, featureSet, featureTable, hasFeature, predatesPreview8 } from './feature-table.ts';
+import { withReleasedFlags } from './released-flags.ts';
 
 /** Returns the features of the sender of a hello. Bits that this release does not know are kept, for a later release to read. */
 export function featuresIn(hello: Hello): number {
-  const flags = releasedFlagsIn(hello);
-  const unflagged = (hello.features?.own ?? 0) & ~featureSet((feature) => feature in flags);
-  return (unflagged | featureSet((feature) => flags[feature] === true)) >>> 0;
+  return hello.features?.own ?? 0;
+}
+
+/**
+ * Refuses the hello of a member whose release is too old to run beside this one, and returns undefined for any other member.
+ *
+ * The text has no fields, and does not begin with "member" and an id, because either would make that member stop. The first member to be
+ * upgraded would then stop all others, whereas now they go on serving without it.
+ */
+export function oldReleaseRefusal(hello: Hello, name: string): string | undefined {
+  if (!predatesPreview8(featuresIn(hello))) return undefined;
+  return `E_VERSION: ${name} runs Preview 7 or earlier, which cannot run beside a release after Preview 8. Stop all members and start them with the new release, or upgrade all of them to Preview 8 first.`;
 }
 
 /** True if the sender of a hello supports a feature. */

@@ -1,4 +1,4 @@
-import { failure, isChanged, isFailure } from '@quorate/interface';
+import { failure, isFailure } from '@quorate/interface';
 import type {
   Failure,
   Index,
@@ -222,11 +222,6 @@ export class IncarnationTracker<M> {
     else this.write(done);
   }
 
-  /** True if this member has a history of the peer. */
-  knows(peer: MemberId): boolean {
-    return this.others.has(peer);
-  }
-
   /** The members of which the histories or the journal have a record. */
   peers(): readonly MemberId[] {
     return [...this.others.keys(), ...(this.member.options.storage.journal.met ?? []).map(({ member }) => member)];
@@ -333,15 +328,10 @@ export class IncarnationTracker<M> {
 
   private takeProgress(): readonly IncarnationProgress[] {
     const { current, others, unwrittenPeers } = this;
-    const { identity } = this.member;
     const met = unwrittenPeers.map((member) => {
       const newest = others.get(member)?.newest;
       return { member, life: newest?.id ?? current.id, held: newest?.held ?? 0 };
     });
-    // Older releases cannot read a batch with `met`. Write none until every known peer tracks incarnations, so that an operator
-    // can still downgrade.
-    for (const peer of identity?.peerDisks.keys() ?? [])
-      if (!others.has(peer) && !isChanged(this.member.roster.config)) return [];
     this.unwrittenPeers = [];
     return met;
   }

@@ -143,8 +143,7 @@ export class ForwardedBatches<M> {
     this.lastLink = link;
     const forwarded = { link, message, from, to: frame.count };
     if (unprepared.length < frame.count - from) staging.proposeRun({ own: undefined, forwarded });
-    // An older member is not told, so its callers time out instead.
-    if (unprepared.length > 0 && message.hearsUnprepared === true) forwarding.reportPrepareFailures(link, token, unprepared);
+    if (unprepared.length > 0) forwarding.reportPrepareFailures(link, token, unprepared);
   }
 
   /** True if the next command of a batch would not be answered in time. */

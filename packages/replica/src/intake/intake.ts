@@ -25,6 +25,7 @@ import { sequenceAt } from '../commands/run-builder.ts';
 import type { Waiters } from '../commands/waiters.ts';
 import type { Uses } from '../components.ts';
 import type { EngineWatch } from '../disk-health/engine-watch.ts';
+import type { Features } from '../features/features.ts';
 import type { JournalWriter } from '../journal-writer.ts';
 import type { ClusterClock } from '../time/cluster-clock.ts';
 import type { Backlog } from './backlog.ts';
@@ -34,6 +35,7 @@ import type { Staging } from './staging.ts';
 
 /** The components of the member that the intake uses. */
 export interface IntakeParts<M> extends PatchParts<M> {
+  readonly features: Uses<Features<M>, 'entryObstacle'>;
   readonly apply: PatchParts<M>['apply'] & { readonly cost: ApplyCost };
   readonly clock: ClusterClock;
   readonly writer: Uses<JournalWriter<M>, 'isBehind'>;

@@ -94,7 +94,7 @@ export class Staging<M> {
     const prepares = member.options.stateMachine.prepare !== undefined;
     const kind = chunk[start + 1] as EnvelopeKind;
     const isLate = (flags & waiterFlags.late) !== 0;
-    const filler = isLate && patches?.isOn !== true ? this.filler() : undefined;
+    const filler = isLate && patches === undefined ? this.filler() : undefined;
     if (filler !== undefined) {
       this.parts.apply.cost.pendingFillers += 1;
       return this.addWith(chunk.subarray(start, start + envelopeBytes(kind)), filler, fillerEnvelopeVersion);
@@ -107,7 +107,7 @@ export class Staging<M> {
     const envelope = chunk.subarray(start, start + length);
     const headBytes = this.parts.forwarding.commandAt(envelope);
     const command = chunk.subarray(start + headBytes, start + length);
-    const patch = patches?.isOn === true ? patches.prepare(envelope, stamp, isLate) : undefined;
+    const patch = patches?.prepare(envelope, stamp, isLate);
     const prepared = patch ?? prepareCommand(this.parts, command, stamp);
     if (prepared instanceof ConsensusError) return prepared;
     if (prepared !== command)
@@ -134,10 +134,7 @@ export class Staging<M> {
 
   /** Returns the reply that is logged in place of a late command. Only a plain state has a form for it, so other commands still run. */
   private filler(): Uint8Array | undefined {
-    const { member, features } = this.parts;
-    return features.entryObstacle('fillers') === undefined
-      ? applicationOf(member.options.stateMachine)?.refusalReply(tooLate)
-      : undefined;
+    return applicationOf(this.parts.member.options.stateMachine)?.refusalReply(tooLate);
   }
 
   /** Proposes an entry of the replica itself at once, ahead of the queued commands and regardless of load. Its `sessionCommand` carries only the time. */

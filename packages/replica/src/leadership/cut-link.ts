@@ -44,8 +44,8 @@ export class CutLink<M> {
     else {
       this.controlDeadlineMs = now + this.takeoverMs;
       for (const to of roster.config.voters) {
-        const link = this.parts.features.has(to, 'transfers') ? links.linkOf(to) : undefined;
-        // Older releases refuse a transfer to its own receiver, which no caller asks for.
+        const link = links.linkOf(to);
+        // No caller's request has the token 0, so the receiver takes this one as a request to take over.
         if (link !== undefined) links.sendRuntime(link, 'control', { kind: 'transfer-asked', token: 0, to }, []);
       }
     }

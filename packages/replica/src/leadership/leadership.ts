@@ -142,19 +142,13 @@ export class Leadership<M> {
   }
 
   private ask(call: TransferCall, leader: MemberId, to: MemberId, now: number): void {
-    const { member, roster, links } = this.parts;
+    const { member, links } = this.parts;
     const link = links.linkOf(leader);
     if (leader !== member.options.self && link === undefined) return;
     const token = ++this.lastToken;
     call.open.add(token);
     if (link === undefined) this.refused(token, this.transfers.start(to, now));
-    else if (this.parts.features.has(leader, 'transfers'))
-      links.sendRuntime(link, 'control', { kind: 'transfer-asked', token, to }, []);
-    else
-      this.refused(token, {
-        code: 'E_VERSION',
-        text: `the leader ${memberName(roster.config, leader)} runs a release that other members cannot ask for a transfer. Upgrade it, or call transfer(id) there.`,
-      });
+    else links.sendRuntime(link, 'control', { kind: 'transfer-asked', token, to }, []);
   }
 
   private refused(token: number, refusal: Refusal | undefined): void {

@@ -64,9 +64,7 @@ export class Successors<M> {
     const sorted = this.candidates(among).toSorted(
       (a, b) => compare(a, b) || distance(a) - distance(b) || poll.appliedBy(b) - poll.appliedBy(a),
     );
-    const best = sorted.find(
-      (id) => this.problemOf(id, now) === undefined && (poll.hasAnswered(id, round) || !this.answersPolls(id)),
-    );
+    const best = sorted.find((id) => this.problemOf(id, now) === undefined && poll.hasAnswered(id, round));
     // Earlier polls may have shown already that a voter is unfit.
     const isAwaited = (id: MemberId): boolean =>
       now < (this.problemOf(id, now) === undefined ? beganMs : poll.sinceMs) + poll.timeoutMs / 2;
@@ -106,7 +104,7 @@ export class Successors<M> {
     if (poll.lacksQuorum(id))
       return { code: 'E_UNAVAILABLE', text: `${name} reaches too few voters to lead. Check its links, or choose another voter.` };
     const link = links.linkOf(id);
-    if (poll.isCurrent(id) || (!this.answersPolls(id) && link !== undefined)) return undefined;
+    if (poll.isCurrent(id)) return undefined;
     // A poll may wait behind the entries on a link that has become narrow.
     return poll.isAlive(id) || (link !== undefined && member.options.transport.queuedBytes(link) > 0)
       ? { code: 'E_NOT_CAUGHT_UP', text: `${name} has not caught up. Try again later, or choose another voter.` }
@@ -125,10 +123,5 @@ export class Successors<M> {
   private rank(id: MemberId): number {
     const { member, roster } = this.parts;
     return rankIn(member.options.preferredLeaders, memberName(roster.config, id));
-  }
-
-  /** A release without membership changes answers no polls, so its link is the only sign of life. */
-  private answersPolls(id: MemberId): boolean {
-    return this.parts.features.has(id, 'membership');
   }
 }

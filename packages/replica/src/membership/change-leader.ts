@@ -1,4 +1,3 @@
-import { isChanged } from '@quorate/interface';
 import type { Config, MemberId, RoleChange } from '@quorate/interface';
 import { hasQuorum } from '@quorate/interface/internal';
 import { memberName } from './member-name.ts';
@@ -7,7 +6,6 @@ import { PendingChanges } from './pending-changes.ts';
 import type { Refusal } from './plan-change.ts';
 import { ProgressPoll } from './progress-poll.ts';
 import { conflictIn, targetRoleOf, isChanging, nextStep, roleOf, withAddress } from './steps.ts';
-import { oldReleaseRefusal } from './error-texts.ts';
 
 /**
  * The leader's side of membership changes. It validates each step, proposes it to the core, and completes any unfinished change
@@ -47,7 +45,7 @@ export class ChangeLeader<M> {
     const isInFlight = this.proposed?.after === config.id && this.proposed.role === member.role;
     if (isInFlight || step.id !== config.id || config.id === 0 || config.next !== undefined)
       return { code: 'E_CHANGE_IN_PROGRESS', text: 'a change is not committed yet. Try again.' };
-    const refusal = this.versionRefusal(step) ?? this.quorumRefusal(step);
+    const refusal = this.quorumRefusal(step);
     if (refusal === undefined) member.step({ type: 'reconfigure', change: this.withDisks(step), expectedId: step.id });
     return refusal;
   }
@@ -83,22 +81,6 @@ export class ChangeLeader<M> {
     const { identity } = this.parts.member;
     const known = (id: MemberId): string => (id === identity?.member ? identity.diskId : identity?.peerDisks.get(id)) ?? '';
     return { ...step, members: step.members.map((info) => (info.diskId === '' ? { ...info, diskId: known(info.id) } : info)) };
-  }
-
-  // Refuses the first membership change unless all members are known to support changes. After it, admission refuses older
-  // releases.
-  private versionRefusal(step: Config): Refusal | undefined {
-    const { member, roster, features, links } = this.parts;
-    const { config } = roster;
-    // Every release that has nodes supports changes.
-    if (isChanged(config) || member.share !== undefined) return undefined;
-
-    const names = features
-      .behind('membership')
-      .filter((id) => targetRoleOf(step, id) !== 'gone' || links.linkOf(id) !== undefined)
-      .map((id) => memberName(config, id))
-      .join(', ');
-    return names === '' ? undefined : oldReleaseRefusal(names);
   }
 
   private quorumRefusal(step: Config): Refusal | undefined {

@@ -1,7 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { advice } from '@quorate/interface/internal';
-import type { Refusal } from './plan-change.ts';
 
 /** The failure with which a member stops when it learns of its removal. */
 export const removedFailure: Failure = failure(
@@ -9,14 +8,6 @@ export const removedFailure: Failure = failure(
   `this member was removed from the cluster, and its id cannot be used again. ${advice.addAndStart.operator}`,
   78,
 );
-
-/** Returns the refusal of a membership change that the named members may not support. */
-export function oldReleaseRefusal(names: string): Refusal {
-  return {
-    code: 'E_VERSION',
-    text: `not known to run a version that can change members: ${names}. Upgrade and start each of them first, or remove one that is down.`,
-  };
-}
 
 /** The startup failure if neither the options nor the log name a voter. */
 export const unknownGenesis: Failure = failure(

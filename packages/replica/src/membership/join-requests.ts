@@ -2,7 +2,6 @@ import { encodeConfig, frameTypes } from '@quorate/interface';
 import { frameHead, scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
 import type { Uses } from '../components.ts';
-import type { Features } from '../features/features.ts';
 import { missingIncarnations } from '../incarnations/compare-incarnations.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
 import type { Member } from '../member.ts';
@@ -38,7 +37,6 @@ export class JoinRequests<M> {
   private readonly parts: {
     readonly member: Member<M>;
     readonly links: PeerLinks;
-    readonly features: Uses<Features<M>, 'supportOf'>;
     readonly membership: Uses<Membership<M>, 'pending' | 'begin'>;
     readonly tracker: Uses<IncarnationTracker<M>, 'isEnabled' | 'report'>;
   };
@@ -100,12 +98,10 @@ export class JoinRequests<M> {
   }
 
   private get contacts(): Contacts {
-    const { member, links, membership, features } = this.parts;
+    const { member, links, membership } = this.parts;
     return {
       hasRun: (id) => member.identity?.peerDisks.has(id) === true,
       isLinked: (id) => id === member.options.self || links.linkOf(id) !== undefined,
-      takesRepairs: (id) => features.supportOf(id, 'repairs') === 'supported',
-      hasMet: (id) => member.roster.presences.has(id),
       isOverdue: membership.pending.isOverdue,
       overdueMs: membership.pending.overdueMs,
     };

@@ -1,6 +1,5 @@
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
-import type { Features } from '../features/features.ts';
 import type { Member } from '../member.ts';
 import type { Links, PeerLinks } from '../peers/links.ts';
 import type { CatchUp } from '../reads/catch-up.ts';
@@ -10,7 +9,6 @@ import type { Reads } from '../reads/reads.ts';
 export interface MembershipParts<M> {
   readonly member: Member<M>;
   readonly roster: Member<M>['roster'];
-  readonly features: Uses<Features<M>, 'has' | 'behind'>;
   readonly links: PeerLinks & Uses<Links<M>, 'causes' | 'setPeers' | 'sendMembers' | 'flush'>;
   readonly apply: AppliedState;
   readonly reads: Uses<Reads<M>, 'confirm'>;

@@ -2,7 +2,6 @@ import { decodeConfig, encodeConfig, isChanged } from '@quorate/interface';
 import type { Config, Effects, LinkId, MemberId, MembershipMessage, RoleChange } from '@quorate/interface';
 import { textOf } from '@quorate/interface/internal';
 import { Leadership } from '../leadership/leadership.ts';
-import { memberName } from './member-name.ts';
 import { MemberStop } from '../member-stop.ts';
 import { PeerSurvey } from '../peers/peer-survey.ts';
 import { decodeVitals, encodeVitals } from '../slowness/vitals.ts';
@@ -13,11 +12,10 @@ import type { MemberRequest, MembersDone } from './member-calls.ts';
 import type { MembershipParts } from './membership-parts.ts';
 import type { PendingChanges } from './pending-changes.ts';
 import type { Refusal } from './plan-change.ts';
-import { predecessorOf } from './same-address.ts';
 import { InheritedSilences } from './inherited-silences.ts';
 import { SelfHealing } from './self-healing.ts';
 import { nextStep } from './steps.ts';
-import { oldReleaseRefusal, removedFailure } from './error-texts.ts';
+import { removedFailure } from './error-texts.ts';
 
 type Reached = NonNullable<Effects<never>['config']>;
 
@@ -143,7 +141,7 @@ export class Membership<M> {
   announceMembers(peer: MemberId): void {
     const { roster, links } = this.parts;
     const link = links.linkOf(peer);
-    if (link !== undefined && isChanged(roster.config) && this.parts.features.has(peer, 'membership')) links.sendMembers(link);
+    if (link !== undefined && isChanged(roster.config)) links.sendMembers(link);
   }
 
   /** Handles a membership message from a peer. Returns false if it is malformed. */
@@ -194,7 +192,7 @@ export class Membership<M> {
     if (this.removedAtMs !== undefined && hadCalls && this.calls.length === 0) this.removedAtMs = now;
     if (this.removedAtMs !== undefined && now >= this.removedAtMs + removalGraceMs) throw new MemberStop(removedFailure);
     const isJoining = this.joining.proceed(now);
-    if (isJoining) this.askForVote(now);
+    if (isJoining) this.pending.log(member.options.self);
     const isInRepair = member.options.repairs?.noteProgress(this.parts.catchUp.isDone && !isJoining) === true;
     const isBusy = this.lead(now) || isJoining || isInRepair || this.calls.length > 0 || this.removedAtMs !== undefined;
     this.controlDeadlineMs = Math.min(
@@ -203,16 +201,6 @@ export class Membership<M> {
       this.survey.proceed(now),
       ...this.calls.map((call) => call.deadlineMs),
     );
-  }
-
-  /** A leader of an older release lets a repair wait for every other new member, but takes the step if it is asked to. */
-  private askForVote(now: number): void {
-    const { member, roster } = this.parts;
-    const { self } = member.options;
-    this.pending.log(self);
-    const isDue = this.parts.catchUp.isDone && predecessorOf(roster.config, self) !== undefined && this.pending.isSlow(self);
-    // The outcome does not matter, because the request is repeated for as long as the repair is pending.
-    if (isDue && this.calls.length === 0) this.begin({ do: 'promote', id: self }, now + this.leader.poll.timeoutMs, () => {});
   }
 
   private lead(now: number): boolean {
@@ -254,15 +242,13 @@ export class Membership<M> {
   }
 
   private ask(call: ChangeCall, step: Config): void {
-    const { member, roster, links } = this.parts;
+    const { member, links } = this.parts;
     const leader = member.role?.leader ?? 0;
     const link = links.linkOf(leader);
     if (leader !== member.options.self && link === undefined) return;
     const token = ++this.lastToken;
     call.open.add(token);
     if (link === undefined) this.refused(token, this.leader.propose(step));
-    else if (!this.parts.features.has(leader, 'membership'))
-      this.refused(token, oldReleaseRefusal(memberName(roster.config, leader)));
     else links.sendRuntime(link, 'control', { kind: 'change-asked', token }, [encodeConfig(step)]);
   }
 

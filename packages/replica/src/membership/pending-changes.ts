@@ -56,8 +56,6 @@ export class PendingChanges<M> {
   readonly isAbandoned = (id: MemberId): boolean =>
     this.isOverdue(id) && id !== this.parts.member.options.self && this.parts.links.linkOf(id) === undefined;
 
-  readonly isSlow = (id: MemberId): boolean => this.ageMs(id) >= this.slowMs;
-
   /** True if `blocker` is overdue and belongs to an earlier request than `id`, which therefore need not wait for it. */
   readonly mayPass = (id: MemberId, blocker: MemberId): boolean =>
     this.isOverdue(blocker) && (this.times.get(id)?.atMs ?? 0) > (this.times.get(blocker)?.atMs ?? 0);
@@ -81,7 +79,7 @@ export class PendingChanges<M> {
       const time = this.times.get(id);
       const subject = { repair: `the repair of ${name}`, join: `the vote of ${name}`, leave: `the departure of ${name}` }[kind];
       const text = `membership: ${subject} ${isOverdue ? 'is overdue, and ' : ''}waits for ${waitsFor}`;
-      if (time === undefined || time.logged === text || id !== (only ?? id) || !this.isSlow(id)) continue;
+      if (time === undefined || time.logged === text || id !== (only ?? id) || this.ageMs(id) < this.slowMs) continue;
       time.logged = text;
       this.parts.member.log(isOverdue ? 'warn' : 'info', text);
     }

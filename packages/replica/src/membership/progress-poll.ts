@@ -57,10 +57,10 @@ export class ProgressPoll<M> {
 
   /** Asks all connected members now, and returns the round that their replies will name. */
   send(suspect?: ProgressRequest['suspect']): number {
-    const { links, roster, features } = this.parts;
+    const { links, roster } = this.parts;
     const round = ++this.round;
     for (const id of roster.presences.keys()) {
-      const link = features.has(id, 'membership') ? links.linkOf(id) : undefined;
+      const link = links.linkOf(id);
       if (link !== undefined)
         links.sendRuntime(link, 'control', { kind: 'progress-asked', round, ...(suspect && { suspect }) }, []);
     }
@@ -85,7 +85,7 @@ export class ProgressPoll<M> {
   private mayReach(id: MemberId, now: number): boolean {
     const { links } = this.parts;
     const isOverdue = this.rounds.some(({ atMs }) => now - atMs >= this.timeoutMs / 2 && now - atMs < this.timeoutMs);
-    return isOverdue && this.parts.features.has(id, 'membership') ? this.isAlive(id) : links.linkOf(id) !== undefined;
+    return isOverdue ? this.isAlive(id) : links.linkOf(id) !== undefined;
   }
 
   /** True if the member has recently replied that it reaches too few voters to lead. */

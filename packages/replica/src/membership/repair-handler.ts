@@ -7,10 +7,6 @@ export interface Contacts {
   /** True if the member has ever connected, so that it has had a storage. */
   hasRun(id: MemberId): boolean;
   isLinked(id: MemberId): boolean;
-  /** True if the member is known to support repairs. */
-  takesRepairs(id: MemberId): boolean;
-  /** True if the member has connected to this process. */
-  hasMet(id: MemberId): boolean;
   /** True if the member's pending change has lasted for `overdueMs`. */
   isOverdue(id: MemberId): boolean;
   readonly overdueMs: number;
@@ -49,12 +45,9 @@ export interface RepairHandler {
   refused(hello: Hello, refusal: Refusal): void;
 }
 
-/**
- * Calls `done` with the reason why the data of this member of a directory must not be given up now, if there is one. `older` is the refusal
- * for members whose hellos have not shown that they support repairs, which the directory may know better.
- */
+/** Calls `done` with the reason why the data of this member of a directory must not be given up now, if there is one. */
 export interface RepairCheck {
-  (member: MemberId, older: Refusal | undefined, done: (refusal: Refusal | undefined) => void): void;
+  (member: MemberId, done: (refusal: Refusal | undefined) => void): void;
   /** True once no group counts on a replica of a node that was replaced. */
   readonly isHealed?: () => boolean;
 }

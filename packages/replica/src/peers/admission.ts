@@ -15,7 +15,7 @@ import type {
 import { advice, majority } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
 import type { Features } from '../features/features.ts';
-import { announces, mayDiffer, withFeatures } from '../features/hello-features.ts';
+import { announces, mayDiffer, oldReleaseRefusal, withFeatures } from '../features/hello-features.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
@@ -76,9 +76,7 @@ export class PeerAdmission<M> {
   private readonly incarnations = new Map<MemberId, number>();
   /** The last hello of each peer that tracks incarnations. */
   private readonly trackingPeers = new Map<MemberId, Hello>();
-  /**
-   * The state machine that each peer named in its last hello. It is undefined for a peer of an older release, which names none.
-   */
+  /** The state machine that each peer named in its last hello. */
   private readonly machines = new Map<MemberId, MachineInfo | undefined>();
 
   constructor(member: Member<M>, wiring: AdmissionWiring) {
@@ -211,6 +209,9 @@ export class PeerAdmission<M> {
     if (this.isExcluded)
       return 'E_MEMBER_WIPED: the member at this address has lost its data directory, and cannot rejoin the cluster.';
     const name = memberName(this.config, hello.member);
+    // The configuration has no name yet for an added member that has never run.
+    const tooOld = oldReleaseRefusal(hello, hello.presence?.name ?? name);
+    if (tooOld !== undefined) return tooOld;
     // Members of different eras link, so that the one that is behind can catch up.
     if (
       hello.protocol !== this.member.protocols.core.protocol &&
@@ -278,10 +279,7 @@ export class PeerAdmission<M> {
     const { member: id, presence } = hello;
     const { roster } = this.member;
     const { config } = roster;
-    if (this.isMember(id)) {
-      if (announces(hello, 'membership') || !isChanged(config)) return undefined;
-      return `E_VERSION: the membership has changed, and ${memberName(config, id)} runs a release that does not support membership changes. Upgrade it.`;
-    }
+    if (this.isMember(id)) return undefined;
     if (roster.mayBeNewMember(presence)) {
       if (roster.presences.has(id) || roster.presences.size < 2 * maxMembers) return undefined;
     } else if (isChanged(config)) return removedRefusal(id, config.id);

@@ -1,5 +1,4 @@
-// The refusals that the refused process acts on. Previews 1 to 5 ignore the fields, so the texts must still match
-// older-releases/refusal-texts.ts.
+// The refusals that the refused process acts on.
 import { advice, noDataAdvice } from '@quorate/interface/internal';
 import type { LinkKind, MemberId } from '@quorate/interface';
 import { type Feature, featureTable } from '../features/feature-table.ts';

@@ -1,6 +1,5 @@
 import type { LinkId, Transport } from '@quorate/interface';
 import { PacedTransport, saturationText } from '@quorate/interface/internal';
-import type { PeerFeatures } from '../features/features.ts';
 import type { Member } from '../member.ts';
 import { memberName } from '../membership/member-name.ts';
 import { linkBounds } from '../replica-limits.ts';
@@ -10,15 +9,12 @@ import type { ResolvedOptions } from '../replica-options.ts';
 type MaybePaced = Transport & Partial<Pick<PacedTransport, 'saturatedAt'>>;
 
 /** Returns the options with a transport on which large frames do not hold up heartbeats. */
-export function withPacing<M>(
-  options: ResolvedOptions<M>,
-  later: () => { readonly member: Member<M>; readonly features: PeerFeatures },
-): ResolvedOptions<M> {
+export function withPacing<M>(options: ResolvedOptions<M>, later: () => { readonly member: Member<M> }): ResolvedOptions<M> {
   const given: MaybePaced = options.transport;
   if (given.delivery !== 'fifo' || given.saturatedAt !== undefined) return options;
   const transport = new PacedTransport(given, {
     host: options.host,
-    understands: (peer, kind) => kind === 'member' && later().features.has(peer, 'fragments'),
+    understands: (_peer, kind) => kind === 'member',
     saturated(peer, bytesPerSecond) {
       const { member } = later();
       const link = saturationText(memberName(member.roster.config, peer), bytesPerSecond);

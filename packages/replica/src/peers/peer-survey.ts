@@ -60,7 +60,7 @@ export class PeerSurvey<M> {
     let asked: Call['asked'];
     for (const call of this.calls.splice(0)) {
       call.asked ??= asked ??= { round: this.poll.send(), atMs: now, commit: member.core?.status().commit ?? 0 };
-      const isAwaited = (id: MemberId): boolean => this.parts.features.has(id, 'membership') && !call.answers.has(id);
+      const isAwaited = (id: MemberId): boolean => !call.answers.has(id);
       if (now < call.deadlineMs && links.peers().some(isAwaited)) this.calls.push(call);
       else member.deliver(() => call.done(undefined, this.report(call)), 0, undefined, undefined);
     }
@@ -69,7 +69,7 @@ export class PeerSurvey<M> {
   }
 
   private report({ asked, answers }: Call): PeerStatus[] {
-    const { member, links, roster } = this.parts;
+    const { member, roster } = this.parts;
     const { leader } = member;
     // A follower may itself be behind.
     const commit = Math.max(asked?.commit ?? 0, answers.get(leader ?? 0)?.applied ?? 0);
@@ -78,7 +78,7 @@ export class PeerSurvey<M> {
       return {
         ...this.contactOf(id),
         role: id === leader ? 'leader' : roleOf(roster.config, id) === 'voter' ? 'follower' : 'learner',
-        reachable: answer !== undefined || (!this.parts.features.has(id, 'membership') && links.linkOf(id) !== undefined),
+        reachable: answer !== undefined,
         applied: answer?.applied,
         lag: answer && entriesBetween(answer.applied, commit),
         roundTripMs: answer?.roundTripMs,

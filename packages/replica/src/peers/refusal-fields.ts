@@ -1,6 +1,5 @@
 import { encodeText, type MemberId } from '@quorate/interface';
 import { decodeJson } from '../eras/era.ts';
-import { fieldsInText } from '../older-releases/refusal-texts.ts';
 
 /** What a refusal says about the refused end. Both ends of a link see the refusal, and these fields tell which end is meant. */
 export interface RefusalFields {
@@ -32,6 +31,6 @@ export function withFields(text: string, fields: RefusalFields): string {
 export function readRefusal(warning: string): LinkRefusal {
   const code = /^E_[A-Z_]+/u.exec(warning)?.[0];
   const [whole, json] = [...warning.matchAll(encodedFields)].at(-1) ?? [];
-  if (whole === undefined || json === undefined) return { code, text: warning, fields: fieldsInText(warning) };
+  if (whole === undefined || json === undefined) return { code, text: warning, fields: {} };
   return { code, text: warning.replace(whole, ''), fields: decodeJson(encodeText(json)) };
 }

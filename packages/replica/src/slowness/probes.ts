@@ -42,9 +42,9 @@ export class Probes<M> {
   }
 
   send(ids: readonly MemberId[], now: number): void {
-    const { links, features } = this.parts;
+    const { links } = this.parts;
     for (const id of ids) {
-      const link = features.has(id, 'membership') ? links.linkOf(id) : undefined;
+      const link = links.linkOf(id);
       if (link === undefined) continue;
       const peer = this.peers.get(id) ?? { asked: undefined, heard: undefined, roundTripMs: new Mean(), usualMs: Infinity };
       this.peers.set(id, peer);

@@ -3,7 +3,6 @@ import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { Staging } from '../intake/staging.ts';
 import type { Uses } from '../components.ts';
-import type { PeerFeatures } from '../features/features.ts';
 import type { Member } from '../member.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ClusterClock } from './cluster-clock.ts';
@@ -17,7 +16,6 @@ interface RecorderParts<M> {
   readonly member: Member<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'ordinal' | 'clusterMs' | 'isBeforeFirstCommand' | 'commandIds'>;
   readonly clock: ClusterClock;
-  readonly features: PeerFeatures;
   readonly links: PeerLinks;
   readonly staging: Uses<Staging<M>, 'proposeOwn'>;
   readonly snapshots: { readonly guard: { readonly isLimiting: boolean } };
@@ -63,9 +61,9 @@ export class TimeRecorder<M> {
 
   /** Tells a peer of an overdue period, because it may have restarted and be the next leader. Returns false if nothing was sent. */
   tell(peer: MemberId): boolean {
-    const { member, apply, clock, features, links } = this.parts;
+    const { member, apply, clock, links } = this.parts;
     const link = links.linkOf(peer);
-    if (link === undefined || !this.isOverdue || !features.has(peer, 'clocks')) return false;
+    if (link === undefined || !this.isOverdue) return false;
     const clusterMs = apply.clusterMs + clock.quietMs(member.now());
     links.sendRuntime(link, 'control', { kind: 'clock', ordinal: apply.ordinal, clusterMs }, []);
     return true;

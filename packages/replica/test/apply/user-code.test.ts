@@ -1,11 +1,9 @@
-import { consensusErrorCodes, encodeText, frameTypes, parseFrame } from '@quorate/interface';
-import { frameHead } from '@quorate/interface/internal';
+import { consensusErrorCodes, encodeText } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, StateMachine, Tenure } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { Cluster, kinds } from '../fixtures/cluster.ts';
 import type { Answer, Node } from '../fixtures/cluster.ts';
 import { ManualClient } from '../fixtures/manual-client.ts';
-import { runtimeCodec } from '../fixtures/json-codec.ts';
 import { Register } from '../fixtures/machines/register.ts';
 import { slotKind } from '../fixtures/cores/slot-core.ts';
 
@@ -104,30 +102,6 @@ describe.each(kinds)('over %s', (_name, kind) => {
       expect(message).toMatch(/^E_STATE_MACHINE: prepare of /u);
     }
     expect(longest).toBeLessThan(2 * limits.forwardBytes);
-  });
-
-  test('an older member is not told that prepare failed, and the command times out', () => {
-    const cluster = new Cluster(kind, { stateMachine: () => new RejectingRegister() }).start();
-    const [leader, follower] = [cluster.elected(), cluster.follower()];
-    const heard = new Set<string>();
-    cluster.network.copies = (bytes) => {
-      const frame = parseFrame(bytes);
-      const message = frame?.type === frameTypes.runtime ? runtimeCodec.decode(frame.head) : undefined;
-      if (frame === undefined || message === undefined) return 1;
-      heard.add(message.kind);
-      if (message.kind !== 'forward' || message.hearsUnprepared === undefined) return 1;
-      const { token, lengths } = message;
-      const head = frameHead(frameTypes.runtime, 0, runtimeCodec.encode({ kind: 'forward', token, lengths }));
-      const node = cluster.network.nodes.get(`m${leader.id}`);
-      const link = [...(node?.ends.values() ?? [])].find(({ peer }) => peer === follower.id)?.link ?? 0;
-      cluster.world.soon(() => node?.handlers?.frame(link, Buffer.concat([head, frame.rest])));
-      return 0;
-    };
-    const [bad, good] = [cluster.submit(follower, 'set bad 1', 500), cluster.submit(follower, 'set a 1')];
-    expect(cluster.wait(good).error).toBeUndefined();
-    expect(cluster.wait(bad).error).toMatchObject({ code: 'E_TIMEOUT', outcome: 'unknown' });
-    expect(heard).toContain('forward');
-    expect(heard).not.toContain('unprepared');
   });
 
   test('an expired read that is retried from its own callback does not block the member', () => {

@@ -1,13 +1,13 @@
 import type { Hello, MemberFeatures } from '@quorate/interface';
 import { expect, test } from 'vitest';
-import { allFeatures, featureSet, featureTable } from '../../src/features/feature-table.ts';
+import { allFeatures, featureSet, featureTable, settledFeatures } from '../../src/features/feature-table.ts';
 import { Features } from '../../src/features/features.ts';
 import { featuresIn, withFeatures } from '../../src/features/hello-features.ts';
 import { jsonCodec } from '../fixtures/json-codec.ts';
 import { configOf } from '../fixtures/sample-era.ts';
 
 const current = featureSet((feature) => feature !== 'learners');
-const preview4 = featureSet((feature) => !['learners', 'history', 'commandIds', 'protocolChange'].includes(feature));
+const preview8 = current % 2 ** 17;
 const ofThird = (incarnation: number, features: number) => ({ member: 3, incarnation, features });
 
 function hello(member: number, own: number, known: MemberFeatures[] = []): Hello {
@@ -27,25 +27,30 @@ function scene(peerFeatures: MemberFeatures[] = [], options: object = {}) {
     keepsHistory: true,
     identity,
     roster,
-    protocols: { eraNumber: 0 },
   };
-  const commandIds = { isUsed: false };
-  const features = new Features({ member, apply: { commandIds }, tracker: { knows: () => false } } as never);
+  const commandIds = { retentionMs: 0 };
+  const features = new Features({ member, apply: { commandIds } } as never);
   features.begin(identity as never);
   return { features, member, commandIds };
 }
 
 test('each feature has a bit of its own, and the released bits stay', () => {
+  const settled = [0, 1, 2, 3, 7, 8, 9, 11, 15, 16];
+  expect(settledFeatures).toBe(settled.reduce((set, bit) => set + 2 ** bit, 0));
+  const bits = [...settled, ...allFeatures.map((feature) => featureTable[feature].bit)].toSorted((a, b) => a - b);
+  expect(bits).toEqual([...bits.keys()]);
   const byBit = allFeatures.toSorted((a, b) => featureTable[a].bit - featureTable[b].bit);
-  expect(byBit.map((feature) => featureTable[feature].bit)).toEqual([...byBit.keys()]);
-  expect(byBit.slice(0, 9).join()).toBe(
-    'membership,stateHashes,transfers,joins,learners,repairs,history,commandIds,protocolChange',
-  );
+  expect(byBit.slice(0, 7).join()).toBe('learners,repairs,history,upgradeTrials,stateChecks,stateRepairs,mutations');
 });
 
-test('a hello shows its features to Previews 1 to 5, and keeps those of a later release', () => {
-  for (const own of [current, preview4, featureSet(() => true)])
-    expect(featuresIn({ ...hello(2, own), features: undefined } as never)).toBe(own % 2 ** 9);
+test('a hello has the fields that Preview 8 reads in place of bits', () => {
+  const always = { takesTransfers: true, takesCommandIds: true };
+  const optional = { takesLearners: true, takesRepairs: true, takesHistory: true };
+  const [full, bare] = [featureSet(() => true), featureSet(() => false)].map((own) => hello(2, own));
+  expect([full?.presence, bare?.presence, bare?.takesJoins]).toEqual([{ ...always, ...optional }, always, true]);
+});
+
+test('the features of a later release are kept', () => {
   expect(featuresIn({} as Hello)).toBe(0);
   expect(featuresIn(hello(2, current + 2 ** 30))).toBe(current + 2 ** 30);
 });
@@ -54,31 +59,32 @@ test.each([
   ['nobody remembers it', 'unknown', [], []],
   ['this member remembers it', 'supported', [ofThird(1, current)], []],
   ['a peer remembers it', 'supported', [], [ofThird(1, current)]],
-  ['a peer has seen its upgrade', 'supported', [ofThird(1, preview4)], [ofThird(2, current)]],
-  ['a peer has seen its rollback', 'lacking', [ofThird(2, current)], [ofThird(3, preview4)]],
-  ['a peer has missed its rollback', 'lacking', [ofThird(3, preview4)], [ofThird(2, current)]],
+  ['a peer has seen its upgrade', 'supported', [ofThird(1, preview8)], [ofThird(2, current)]],
+  ['a peer has seen its rollback', 'lacking', [ofThird(2, current)], [ofThird(3, preview8)]],
+  ['a peer has missed its rollback', 'lacking', [ofThird(3, preview8)], [ofThird(2, current)]],
 ])('if a member is down and %s, a feature is %s', (_title, support, stored, heard) => {
   const { features } = scene(stored);
   features.met(hello(2, current, heard));
-  expect([features.supportOf(3, 'commandIds'), features.has(3, 'commandIds')]).toEqual([support, false]);
-  expect(features.behind('commandIds')).toEqual(support === 'supported' ? [] : [3]);
+  expect([features.supportOf(3, 'idRetention'), features.has(3, 'idRetention')]).toEqual([support, false]);
+  expect(features.behind('idRetention')).toEqual(support === 'supported' ? [] : [3]);
 });
 
-test('without a record, the data of older releases counts, and a member that has never run is not waited for', () => {
+test('without a record, a member that is down is waited for, unless it has never run or the id of the history is agreed', () => {
   const { features, member } = scene();
-  member.identity.peerDisks.set(2, 'ab00001d01.v2').delete(3);
+  member.identity.peerDisks.delete(3);
   Object.assign(member.roster.config.members[2]!, { diskId: '' });
-  expect([features.behind('commandIds'), features.behind('repairs'), features.behind('membership')]).toEqual([[], [2], [2]]);
+  const pending = () => features.status().pendingFeatures?.map(({ feature, waitsFor }) => `${feature} ${waitsFor.join()}`);
+  expect(pending()).toEqual(['history m2', 'idRetention m2']);
   Object.assign(member, { history: 'aa' });
-  expect([features.behind('repairs'), features.behind('history')]).toEqual([[], []]);
+  expect(pending()).toEqual(['idRetention m2']);
 });
 
 test('records are stored only when they change, also after a data directory was put back', () => {
   const { features } = scene([ofThird(7, current)]);
   features.met(hello(3, current));
   expect(features.takeUnstored()).toBeUndefined();
-  features.met(hello(3, preview4));
-  expect([features.takeUnstored(), features.takeUnstored()]).toEqual([[ofThird(8, preview4)], undefined]);
+  features.met(hello(3, preview8));
+  expect([features.takeUnstored(), features.takeUnstored()]).toEqual([[ofThird(8, preview8)], undefined]);
 });
 
 test('a rollback that this member has missed does not outrank the upgrade after it', () => {
@@ -87,8 +93,8 @@ test('a rollback that this member has missed does not outrank the upgrade after 
   expect(before.takeUnstored()).toBeUndefined();
   before.met({ ...hello(3, current), incarnation: 3 });
   const { features } = scene([...(before.takeUnstored() ?? [])]);
-  features.met(hello(2, current, [ofThird(2, preview4)]));
-  expect(features.supportOf(3, 'commandIds')).toBe('supported');
+  features.met(hello(2, current, [ofThird(2, preview8)]));
+  expect(features.supportOf(3, 'idRetention')).toBe('supported');
 });
 
 test('a hello passes on the records of the current peers only', () => {
@@ -110,20 +116,17 @@ test('a hello passes on the records of the current peers only', () => {
 test('an older member holds a feature back until it is active, and lacks it from then on', () => {
   const { features, commandIds } = scene([ofThird(1, current)]);
   const pending = () => features.status().pendingFeatures?.map(({ feature, waitsFor }) => `${feature} ${waitsFor.join()}`);
-  features.met(hello(2, preview4));
-  expect(pending()).toEqual(['history m2', 'commandIds m2', 'protocolChange m2']);
-  expect(features.entryObstacle('commandIds')).toContain('m2 runs an older release');
-  expect(features.missingIn(hello(2, preview4))).toBeUndefined();
-  commandIds.isUsed = true;
-  expect([features.entryObstacle('commandIds'), features.missingIn(hello(2, preview4))]).toEqual([undefined, 'commandIds']);
-  expect(pending()).toEqual(['history m2', 'protocolChange m2']);
-  features.met(hello(2, current));
+  features.met(hello(2, preview8));
+  expect(pending()).toEqual(['idRetention m2']);
+  expect(features.entryObstacle('idRetention')).toContain('m2 runs an older release');
+  expect(features.missingIn(hello(2, preview8))).toBeUndefined();
+  commandIds.retentionMs = 1;
+  expect([features.entryObstacle('idRetention'), features.missingIn(hello(2, preview8))]).toEqual([undefined, 'idRetention']);
   expect(pending()).toBeUndefined();
 });
 
 test('a caller that knows of further members decides in place of the leader', () => {
-  const obstacle = (options: object) => scene([], options).features.entryObstacle('commandIds');
+  const obstacle = (options: object) => scene([], options).features.entryObstacle('idRetention');
   expect(obstacle({})).toContain('m2 has not connected');
-  expect(obstacle({ featureObstacle: (feature: string) => `no ${feature}` })).toBe('no commandIds');
-  expect(obstacle({ commandIdObstacle: () => undefined })).toBeUndefined();
+  expect(obstacle({ featureObstacle: (feature: string) => `no ${feature}` })).toBe('no idRetention');
 });

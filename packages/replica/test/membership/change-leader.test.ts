@@ -20,7 +20,6 @@ test.each([
   const leader = new ChangeLeader({
     member,
     roster: { config: configOf(1, 2, 3) },
-    features: { behind: () => [] },
     isSealing: () => false,
   } as never);
   Object.assign(leader.poll, { ask() {}, isAlive: (id: number) => id !== 3, hasCaughtUp: (id: number) => id === 1 || id === 4 });

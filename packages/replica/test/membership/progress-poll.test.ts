@@ -17,7 +17,6 @@ test.each([
       now: () => nowMs,
     },
     roster: { config: { voters: [1, 2, 3, 4, 5] }, presences: new Map([2, 3, 4, 5].map((id) => [id, {}])) },
-    features: { has: () => true },
     apply: { applied: 0 },
     links: {
       linkOf: (id: number) => id,

@@ -2,6 +2,7 @@ import { encodeText, frameTypes, parseFrame } from '@quorate/interface';
 import { frameHead } from '@quorate/interface/internal';
 import type { CoreKind, Hello, LinkId, Transport } from '@quorate/interface';
 import { describe, expect, test, vi } from 'vitest';
+import { settledFeatures } from '../../src/features/feature-table.ts';
 import type { Links } from '../../src/peers/links.ts';
 import { envelopeKinds, writeEnvelope } from '../../src/apply/envelope.ts';
 import { Cluster, kinds, type Node } from '../fixtures/cluster.ts';
@@ -207,6 +208,7 @@ describe.each(kinds)('links over %s', (_name, kind) => {
       protocol: kind.protocol,
       minVersion: 1,
       maxVersion: 1,
+      features: { own: settledFeatures, known: [] },
     };
     const admit = (url: string, hello: Uint8Array): string => {
       const admission = cluster.network.nodes.get(url)?.handlers?.admit(hello, undefined);
@@ -214,6 +216,7 @@ describe.each(kinds)('links over %s', (_name, kind) => {
     };
     const say = (change: Partial<Hello>, url = 'm1'): string => admit(url, runtimeCodec.encode({ ...good, ...change }));
     expect(say({})).toBe('admitted');
+    expect(say({ features: { own: 2 ** 16 - 1, known: [] } })).toMatch(/^E_VERSION: n2 runs Preview 7 or earlier/u);
     expect(say({ clusterId: 'other' })).toMatch(/^E_CLUSTER_ID: .*got=other, allowed=cluster/u);
     expect(say({ member: 9 })).toMatch(/^E_NOT_MEMBER: 9 is not in configuration/u);
     expect(say({ member: 1 })).toMatch(/^E_DUP_NODE: the peer claims to be n1, which is this member/u);

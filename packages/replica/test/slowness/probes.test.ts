@@ -9,7 +9,6 @@ function answeredOnce() {
     member: { now: () => world.nowMs, options: { transport: {} } },
     roster: { info: () => ({}), config: { voters: [2] } },
     links: { linkOf: () => world.link, sendRuntime: () => true },
-    features: { has: () => true },
   } as never);
   probes.send([2], 0);
   probes.receive(2, undefined);

@@ -1,5 +1,4 @@
 import { frameTypes, parseFrame } from '@quorate/interface';
-import { frameHead } from '@quorate/interface/internal';
 import type { RuntimeMessage, Stamp, Tenure } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { ClientGuard } from '../../src/index.ts';
@@ -103,27 +102,4 @@ test('the rest of a forwarded batch is sent to the next leader once, even if its
   cluster.level();
   expect(follower.replica.status().counters.forwarded).toBeGreaterThan(6);
   expect(follower.machine.applied).toEqual(applied);
-});
-
-test('a follower of an earlier release is not told that a part of its batch is refused', () => {
-  const { cluster, leader, turns } = slowCluster(slowPrepare);
-  const follower = cluster.follower();
-  const transport = cluster.network.nodes.get(`m${leader.id}`);
-  const link = [...(transport?.ends.values() ?? [])].find(({ peer }) => peer === follower.id)?.link ?? 0;
-  const refusals: RuntimeMessage[] = [];
-  cluster.network.copies = (bytes) => {
-    const message = messageOf(bytes);
-    if (message?.kind === 'forward-refused') refusals.push(message);
-    if (message?.kind !== 'forward') return 1;
-    const { timeoutsMs: _timeoutsMs, ...older } = message;
-    const head = frameHead(frameTypes.runtime, 0, runtimeCodec.encode(older));
-    transport?.handlers?.frame(link, Uint8Array.from([...head, ...(parseFrame(bytes)?.rest ?? [])]));
-    return 0;
-  };
-  const answers = appends.map((command) => cluster.submit(follower, command));
-  cluster.world.until(() => turns.length === 2, 'two commands');
-  leader.replica.transfer(follower.id);
-  expect(cluster.wait(answers[5]!).error?.outcome).toBe('unknown');
-  expect(refusals).toEqual([]);
-  expect(follower.machine.applied).toEqual(applied.slice(0, 3));
 });

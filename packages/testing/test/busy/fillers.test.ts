@@ -1,33 +1,9 @@
 // A client's session needs every number, so a dropped command of a state with `commands` leaves a filler in the log.
-import { runtimeCodec } from '@quorate/codec-protobuf';
-import { openMember } from '@quorate/member';
-import type { MemberOptions } from '@quorate/member';
 import { describe, expect, test } from 'vitest';
 import { testCluster } from '../../src/index.ts';
 import { book, cores, outcomes, shop, times, total } from './shop.ts';
 
 const patient = { timeoutMs: 120_000 };
-const fillersBit = 1 << 16;
-
-/** Opens a member that takes its peers for members of Preview 7. */
-function openBesideOlder(options: MemberOptions<never>) {
-  const { transport } = options;
-  const start = transport.start.bind(transport);
-  const asOlder = (bytes: Uint8Array): Uint8Array => {
-    const hello = runtimeCodec.decode(bytes);
-    if (hello?.kind !== 'hello' || hello.features === undefined) return bytes;
-    return runtimeCodec.encode({ ...hello, features: { ...hello.features, own: hello.features.own & ~fillersBit } });
-  };
-  transport.start = (handlers, done) =>
-    start(
-      new Proxy(handlers, {
-        get: (own, key) =>
-          key === 'admit' ? (hello: Uint8Array) => own.admit(asOlder(hello), undefined) : Reflect.get(own, key),
-      }),
-      done,
-    );
-  return openMember(options);
-}
 
 async function start(options: object) {
   const cluster = await testCluster({ state: shop('commands').state, onEvent() {}, callMs: { book: 50 }, ...options });
@@ -60,11 +36,4 @@ describe.each(cores)('with %s', (_, core) => {
     await calls;
     expect(await cluster.client.execute(book, patient)).toBeLessThan(60);
   });
-});
-
-test('while a member cannot read fillers, late commands run', async () => {
-  await using cluster = await start({ open: openBesideOlder });
-  const calls = outcomes(times(100, () => cluster.client.execute(book, { timeoutMs: 1500 })));
-  expect(await cluster.client.execute(book, patient)).toBe(111);
-  expect(await calls).toEqual({ ok: expect.any(Number), 'E_TIMEOUT unknown': expect.any(Number) });
 });

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { beforeAll, test } from 'vitest';
 import { buildRelease } from '../fixtures/build-release.ts';
+import { newestRelease as release } from '../upgrades/releases.ts';
 import { moveToRocksdb } from './move-to-rocksdb.ts';
 
-const release = '4ab447f';
 let built: Awaited<ReturnType<typeof buildRelease>>;
 beforeAll(async () => (built = await buildRelease(release)).remove);
 

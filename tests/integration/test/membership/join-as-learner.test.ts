@@ -32,13 +32,14 @@ test('a learner does not take a place that would make it a voter', () =>
     expect((await n2.listMembers()).learners).toHaveLength(1);
   }));
 
-test('a release that would make the learner a voter adds nobody', () =>
+test('a member that does not announce learners adds nobody', () =>
   withMembers(raft as never, async (cluster) => {
     const transport = cluster.network.transport(urlOf('n1'));
     const start = transport.start.bind(transport);
     transport.start = (handlers, done) => {
-      const { presence, ...hello } = runtimeCodec.decode(handlers.hello) as Required<Hello>;
-      start({ ...handlers, hello: runtimeCodec.encode({ ...hello, presence: { ...presence, takesLearners: false } }) }, done);
+      const hello = runtimeCodec.decode(handlers.hello) as Required<Hello>;
+      const features = { ...hello.features, own: hello.features.own & ~(1 << 4) };
+      start({ ...handlers, hello: runtimeCodec.encode({ ...hello, features }) }, done);
     };
     const n1 = await cluster.open('n1', { transport, allowJoin: true });
     await expect(cluster.join('n2', 'n1', learner)).rejects.toThrow(/^E_VERSION: .*would make this one a voter/u);

@@ -1,21 +1,5 @@
-import { runtimeCodec } from '@quorate/codec-protobuf';
-import type { Transport } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { ignoringTransfers, protocols, urlOf, withMembers } from '../fixtures/virtual-members.ts';
-
-/** Returns a transport whose member announces what the release before awaited transfers does. */
-function asOlderRelease(transport: Transport): Transport {
-  const start = transport.start.bind(transport);
-  transport.start = (handlers, done) => {
-    const hello = runtimeCodec.decode(handlers.hello);
-    if (hello?.kind !== 'hello' || hello.presence === undefined) throw new Error('not the hello of a member');
-    start(
-      { ...handlers, hello: runtimeCodec.encode({ ...hello, presence: { ...hello.presence, takesTransfers: false } }) },
-      done,
-    );
-  };
-  return transport;
-}
 
 describe.each(protocols)('%s', (_name, core) => {
   test('a transfer can be awaited at the leader, at the target and at a third member', () =>
@@ -125,14 +109,5 @@ describe.each(protocols)('%s', (_name, core) => {
       const { leader } = await cluster.found(() => ({ core: ignoringTransfers(core(), attempts) }));
       await cluster.at(leader).close();
       expect(attempts.map((atMs) => Math.round(cluster.host.monotonicMs() - atMs))).toEqual([1000]);
-    }));
-
-  test('a leader of an older release is not sent the request', () =>
-    withMembers(core, async (cluster) => {
-      const { follower } = await cluster.found((name) => ({ transport: asOlderRelease(cluster.network.transport(urlOf(name))) }));
-      await expect(cluster.at(follower).transferLeadership(follower)).rejects.toMatchObject({
-        code: 'E_VERSION',
-        outcome: 'not-applied',
-      });
     }));
 });

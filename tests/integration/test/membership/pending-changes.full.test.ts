@@ -148,7 +148,6 @@ test('a member that has been away since all restarted holds up no repair', async
   await scene.driver.run(Promise.all([1, 2, 3].map((n) => scene.open(n))));
   await scene.restartDamaged(4);
   await scene.serves(4);
-  expect(scene.log(4)).not.toContain('not known to run');
 });
 
 test('a founder that never started holds up no repair', async () => {

@@ -185,9 +185,9 @@ test('a member of an older release is named as such', () =>
     const transport = cluster.network.transport(urlOf('n1'));
     const start = transport.start.bind(transport);
     transport.start = (handlers, done) => {
-      const hello = runtimeCodec.encode({ ...runtimeCodec.decode(handlers.hello), takesJoins: false } as never);
+      const hello = runtimeCodec.encode({ ...runtimeCodec.decode(handlers.hello), features: undefined } as never);
       start({ ...handlers, hello, admit: () => ({ peer: 0, kind: 'client', incarnation: 0 }) }, done);
     };
     await cluster.open('n1', { transport });
-    await expect(cluster.join('n2', 'n1')).rejects.toThrow(/^E_VERSION: .*Upgrade it/u);
+    await expect(cluster.join('n2', 'n1')).rejects.toThrow(/^E_VERSION: .*n1 runs Preview 7 or earlier/u);
   }));

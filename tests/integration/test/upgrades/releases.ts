@@ -6,3 +6,6 @@ const script = readFileSync(new URL('../../../../.ci/install', import.meta.url),
 export const releases: readonly string[] = /^releases=\((.+)\)$/mu.exec(script)?.[1]?.split(' ') ?? [];
 
 export const newestRelease: string = releases.at(-1) ?? '';
+
+/** The oldest release whose members can run beside this one. */
+export const preview8 = 'c1750fc';

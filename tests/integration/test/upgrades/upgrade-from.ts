@@ -3,7 +3,6 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { LaunchedMember, LaunchOptions } from '@quorate/processes';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { runNode } from '../contract/calls.ts';
 import { eventually, planned, small, type Cell } from '../contract/cells.ts';
 import { embeddedNode } from '../contract/subjects/embedded.ts';
 import { health } from '../contract/subjects/health.ts';
@@ -13,11 +12,8 @@ import { table } from '../contract/subjects/table.ts';
 import { moveToRocksdb } from '../engine/move-to-rocksdb.ts';
 import { buildRelease, lacksRelease } from '../fixtures/build-release.ts';
 import { protocols } from '../fixtures/operated-cluster.ts';
-import { upgradeToCommandIds } from './embedded-members.ts';
 import { replayByItsRules } from './plain-rules.ts';
-import { repairUnderOlderLeader } from './repair-under-older-leader.ts';
-import { changeProtocolWithRelease } from './protocol-change-with-release.ts';
-import { newestRelease } from './releases.ts';
+import { salvageTablesOf } from './stored-tables.ts';
 import { upgradeMembersUnderLoad, upgradeNodesUnderLoad } from './under-load/upgrade-under-load.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -25,15 +21,8 @@ const subjects = [kv, lock, health, table, embeddedNode];
 /** A table is a space on nodes, so the table service covers mixed nodes on the other protocols. tests/compat opens their stored data. */
 const protocolsOf = (subject: Cell['subject']) => (subject === embeddedNode ? ['multi-paxos'] : protocols);
 const cells = subjects.flatMap((subject) => protocolsOf(subject).map((protocol) => ({ subject, protocol })));
-/** The releases with all four services, but without an engine on disk. */
-const withoutRocksdb = new Set(['4ab447f']);
-const lastWithoutCommandIds = 'c9a6ab8';
-const firstWithRepairs = 'c9a6ab8';
 
-/**
- * Defines the tests that mix this checkout with a release which has all four services. CI runs them with the newest release, whose rolling
- * upgrade is promised, and the nightly tier with the others.
- */
+/** Defines the tests that mix this checkout with a release that can be upgraded one member at a time. */
 export function testUpgradeFrom(release: string): void {
   describe.skipIf(lacksRelease(release))(`beside members of ${release}`, () => {
     let built: Awaited<ReturnType<typeof buildRelease>>;
@@ -46,7 +35,7 @@ export function testUpgradeFrom(release: string): void {
       return built.remove;
     });
 
-    describe.runIf(release === newestRelease)('under load', () => {
+    describe('under load', () => {
       test.each(['raft', 'multi-paxos', 'zab'] as const)(
         'members with commands and ids apply each write once, with %s',
         (protocol) => upgradeMembersUnderLoad(built.root, protocol),
@@ -59,26 +48,12 @@ export function testUpgradeFrom(release: string): void {
       upgradeWithRollback(cell, inRelease(cell.subject.launch.program)),
     );
 
-    test.runIf(!withoutRocksdb.has(release))('its tables on RocksDB keep every write in an upgrade with a rollback', async () => {
+    test('its tables on RocksDB keep every write in an upgrade with a rollback', async () => {
       const onRocksdb = { flags: ['--engine=rocksdb'] };
       await upgradeWithRollback({ subject: table, protocol: 'raft' }, inRelease(table.launch.program), onRocksdb);
     });
 
     test('a plain state replays by the rules of that release, or offers them', () => replayByItsRules(built.root));
-
-    test.runIf(release === lastWithoutCommandIds)(
-      'embedded members fence their tasks at once, and take command ids after the upgrade',
-      () => upgradeToCommandIds(built.root),
-    );
-
-    test.runIf(release === firstWithRepairs).each(['raft', 'multi-paxos', 'zab'] as const)(
-      'a repair under its leader does not wait for a member that never started, with %s',
-      (protocol) => repairUnderOlderLeader(built.root, protocol),
-    );
-
-    test.runIf(release === firstWithRepairs)('it blocks a change of protocol, and is refused after one', () =>
-      changeProtocolWithRelease(built.root),
-    );
 
     // ../engine/move-to-rocksdb.nightly.ts has the other protocols.
     test('its table service moves to RocksDB node by node under traffic', () =>
@@ -87,15 +62,7 @@ export function testUpgradeFrom(release: string): void {
     test('it opens a directory with .gitignore files, and removes a dead lock', () =>
       openNewDirectory(inRelease(kv.launch.program)));
 
-    test('the tables that it has stored are salvaged', async () => {
-      const { first, cluster } = await planned({ subject: table, protocol: 'multi-paxos' }, { flags: ['--snapshot-count=10'] });
-      await first.serve({ program: inRelease(table.launch.program) });
-      await table.prepare?.(first);
-      for (let i = 0; i < 15; i++) await table.write(first, small(`key${i}`));
-      await first.end('SIGKILL');
-      const words = ['salvage', join(cluster.directory, 'saved'), `--data-dirs=${first.plan.directory}`];
-      expect(await runNode(table.launch.program, ...words).output()).toContain('records: 15 items.');
-    });
+    test('the tables that it has stored are salvaged', () => salvageTablesOf(inRelease(table.launch.program)));
   });
 }
 

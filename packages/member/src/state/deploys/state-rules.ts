@@ -14,8 +14,8 @@ const mark = encodeText('\r\t\r  ');
 type Definition = Pick<StateDefinition<object, never, unknown>, 'name' | 'undefinedInOldEntries'>;
 
 /**
- * What Quorate itself does to a plain state. The leader marks a command once all members know the current rules, which count from that
- * entry. A change of the rules needs a new mark, and must leave the earlier entries as they were.
+ * What Quorate itself does to a plain state. The leader marks a command, and the current rules count from that entry. A change of the
+ * rules needs a new mark, which waits until all members know it, and must leave the earlier entries as they were.
  *
  * Previews 1 to 5 marked nothing. Their entries get the rules of Preview 5, unless the definition says otherwise.
  */
@@ -36,7 +36,7 @@ export class StateRules {
 
   /** Returns the bytes that the leader proposes for a command. */
   marked(command: Uint8Array): Uint8Array {
-    if (this.#named === currentRules || this.#context()?.allHavePreview5() !== true) return command;
+    if (this.#named === currentRules || this.#context() === undefined) return command;
     const bytes = new Uint8Array(mark.length + command.length);
     bytes.set(mark);
     bytes.set(command, mark.length);
