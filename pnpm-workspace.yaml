@@ -14,6 +14,8 @@ allowBuilds:
   zeromq: false
   protobufjs: false
 minimumReleaseAge: 4320
+# The root's scripts install what is missing. pnpm would also do so before every script, even in a copy that shares this node_modules.
+verifyDepsBeforeRun: false
 
 # TypeDoc needs the compiler API of TypeScript 6, so it gets its own copy. The build uses the catalog's version.
 overrides:

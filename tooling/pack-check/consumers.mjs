@@ -29,8 +29,9 @@ export async function installConsumers({ stage, tarballs, directory, packages })
   const others = [...thirdParties(folders, (name) => names.includes(name)), ...types];
   const overrides = Object.fromEntries([...ours, ...others.map(([name, folder]) => [name, `file:${folder}`])]);
   mkdirSync(directory, { recursive: true });
-  writeJson(join(directory, 'package.json'), { private: true, pnpm: { overrides } });
-  writeFileSync(join(directory, 'pnpm-workspace.yaml'), "packages: ['esm', 'commonjs', 'typescript']\n");
+  writeJson(join(directory, 'package.json'), { private: true });
+  // JSON is also YAML.
+  writeJson(join(directory, 'pnpm-workspace.yaml'), { packages: ['esm', 'commonjs', 'typescript'], overrides });
   const dependencies = Object.fromEntries(names.map((name) => [name, '*']));
   for (const [name, type] of Object.entries({ esm: 'module', commonjs: 'commonjs', typescript: 'module' })) {
     mkdirSync(join(directory, name));

@@ -6,7 +6,7 @@ import process from 'node:process';
 import { buildProblem, generate } from './compile.mjs';
 import { checkNode } from './node-version.mjs';
 import { linkCommands } from './own-commands.mjs';
-import { environmentWithPnpm, explainFetch, pinnedVersion, runPnpm } from './pnpm.mjs';
+import { environmentWithPnpm, explainFetch, pinnedVersion, runPnpm, settingIn } from './pnpm.mjs';
 import { Problem } from './problem.mjs';
 import { during, say } from './progress.mjs';
 import { cacheFolder, readJson, root, workspaceFolders } from './repository.mjs';
@@ -86,13 +86,11 @@ async function install(env) {
 
 /** Installs what the lockfile of a workspace lists. Only packages that pnpm has never fetched need a network. */
 export async function installLocked(cwd, env) {
-  const args = [
-    'install',
-    '--frozen-lockfile',
-    '--prefer-offline',
-    '--config.confirmModulesPurge=false',
-    '--reporter=append-only',
-  ];
+  // pnpm has checked the age of each release when it wrote the lockfile. To check again, it would fetch the metadata of every package.
+  const args = ['install', '--frozen-lockfile', '--trust-lockfile', '--prefer-offline', '--reporter=append-only'];
+  // pnpm has no variable for this setting.
+  const cafile = settingIn(env, 'npm', 'cafile');
+  if (cafile !== undefined) args.push(`--config.cafile=${cafile}`);
   const result = await during('installing dependencies', () => runPnpm(args, { cwd, env, capture: true }));
   if (result.code !== 0) {
     process.stderr.write(result.output);
@@ -101,7 +99,7 @@ export async function installLocked(cwd, env) {
 }
 
 function explainInstall(output) {
-  if (!output.includes('ERR_PNPM_OUTDATED_LOCKFILE')) return explainFetch(output);
+  if (!output.includes('OUTDATED_LOCKFILE')) return explainFetch(output);
   const pnpm = `pnpm@${pinnedVersion(readJson('package.json').packageManager)}`;
   return `a package.json changed without the lockfile. Run "npx ${pnpm} install" and commit pnpm-lock.yaml.`;
 }

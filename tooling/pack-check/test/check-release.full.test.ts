@@ -34,7 +34,7 @@ const settings = (references: readonly string[] = []): string =>
   });
 
 const sound: Files = {
-  'package.json': '{ "private": true, "packageManager": "pnpm@10.34.8" }',
+  'package.json': '{ "private": true }',
   'pnpm-workspace.yaml': "packages: ['packages/*', 'apps/*']\n",
   'tsconfig.base.json': JSON.stringify({
     compilerOptions: {
