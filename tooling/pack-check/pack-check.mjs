@@ -9,6 +9,7 @@ import process from 'node:process';
 import { prepare } from '../setup/prepare.mjs';
 import { root } from '../setup/repository.mjs';
 import { totalLine } from '../setup/testing/test-reports.mjs';
+import { pathWithLatestNpm } from './package-managers.mjs';
 
 Object.assign(process.env, await prepare());
 // It imports tools that a fresh clone has only now.
@@ -19,6 +20,7 @@ const keep = process.argv.includes('--keep');
 const directory = mkdtempSync(join(realpathSync(tmpdir()), 'quorate-release-'));
 for (const name of ['tarballs', 'failed-tarballs']) rmSync(join(root, '.cache', name), { recursive: true, force: true });
 try {
+  process.env.PATH = await pathWithLatestNpm(join(directory, 'latest-npm'));
   const results = await checkRelease(root, directory, pages.length > 0 ? pages : undefined);
   const failed = results.filter((result) => result.problems.length > 0).length;
   for (const { title, files = [], problems, note } of results) {

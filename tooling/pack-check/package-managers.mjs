@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import process from 'node:process';
 import { runChild } from './child.mjs';
 import { writeJson } from './public-packages.mjs';
@@ -16,6 +16,19 @@ const cluster = await testCluster({ state: { name: 'counter', initial: { total: 
 assert.equal(await cluster.members.n1.execute(2), 3);
 await cluster.close();
 `;
+
+/**
+ * Installs the latest npm, which is newer than the one that comes with Node, and returns a PATH on which it comes first.
+ *
+ * @param {string} directory
+ */
+export async function pathWithLatestNpm(directory) {
+  mkdirSync(directory, { recursive: true });
+  const args = ['install', `--prefix=${directory}`, '--no-save', '--no-audit', '--no-fund', '--ignore-scripts', 'npm@latest'];
+  const { problem } = await runChild('npm', args, { cwd: directory, limitMs });
+  if (problem !== undefined) throw new Error(problem);
+  return `${join(directory, 'node_modules', '.bin')}${delimiter}${process.env.PATH}`;
+}
 
 /**
  * Installs a package with pnpm and with Yarn as the manual says, and runs it. `directory` has the folder `packed`.
