@@ -57,7 +57,7 @@ catalog:
   lossless-json: 4.3.4
   oxfmt: 0.86.0
   oxlint: 1.101.0
-  oxlint-tsgolint: 7.1.2001
+  oxlint-tsgolint: 7.1.2003
   oxc-parser: 0.166.0
   playwright-core: 1.66.1
   protobufjs: 8.8.1
@@ -65,7 +65,7 @@ catalog:
   rolldown: 1.6.0
   sherif: 1.13.0
   sorted-btree: 2.1.0
-  turbo: 2.11.19
+  turbo: 2.11.20
   typedoc: 0.28.20
   typescript: 7.1.2
   verdaccio: 6.10.4
