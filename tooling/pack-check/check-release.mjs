@@ -7,6 +7,7 @@ import { writeLocalTarballs } from './local-tarballs.mjs';
 import { tryGitUrl, tryOnePackage } from './one-package.mjs';
 import { tryPackageManagers } from './package-managers.mjs';
 import { publicPackages, readManifest } from './public-packages.mjs';
+import { publishOrder } from './publish-order.mjs';
 import { trySmallMember } from './small-member.mjs';
 import { stageRelease } from './stage.mjs';
 import { packAll, packBundle, tarballOf } from './tarballs.mjs';
@@ -23,16 +24,31 @@ import { tryWalkthroughs } from './walkthroughs.mjs';
  */
 export async function checkRelease(root, directory, pages) {
   if (pages !== undefined)
-    return (await checkTarballs(root, directory, (within) => tryPages(within, pages), pages)).map(withProblemList);
+    return (await checkTarballs(root, directory, (within) => tryPages(within, pages), { pages })).map(withProblemList);
   // These run in parallel, because they are independent and most of their steps use one core.
   const parts = [checkTarballs(root, directory, tryWithNpm)];
   if (hasBundle(root)) parts.push(tryGitUrl(root, join(directory, 'git URL')));
   return (await Promise.all(parts)).flat().map(withProblemList);
 }
 
-/** Runs the checks that need no registry. Like {@link checkRelease}, it leaves the tarballs in the folder `tarballs` of `directory`. */
-export async function checkOffline(root, directory) {
-  return (await checkTarballs(root, directory, () => [])).map(withProblemList);
+/**
+ * Runs the checks that need no registry. Like {@link checkRelease}, it leaves the tarballs in the folder `tarballs` of `directory`.
+ *
+ * @param {string} root
+ * @param {string} directory
+ * @param {readonly string[]} names only these packages and their dependencies are built, but all if the bundle is among them
+ * @returns {ReturnType<typeof checkRelease>}
+ */
+export async function checkOffline(root, directory, names) {
+  const only = names.includes(readManifest(root).name) ? undefined : withDependencies(publicPackages(root), names);
+  return (await checkTarballs(root, directory, () => [], { only })).map(withProblemList);
+}
+
+function withDependencies(packages, names) {
+  const manifests = packages.map(({ manifest }) => manifest);
+  const named = manifests.filter(({ name }) => names.includes(name));
+  const needed = publishOrder(manifests, named);
+  return packages.filter(({ manifest }) => needed.includes(manifest));
 }
 
 function withProblemList({ problem, ...result }) {
@@ -44,10 +60,10 @@ function hasBundle(root) {
   return readManifest(root).private !== true;
 }
 
-async function checkTarballs(root, directory, laterChecks, pages) {
+async function checkTarballs(root, directory, laterChecks, { pages, only } = {}) {
   const stage = join(directory, 'stage');
   const tarballs = join(directory, 'tarballs');
-  const packages = publicPackages(root);
+  const packages = only ?? publicPackages(root);
   const chosen = packages.filter(({ folder }) => pages?.some((page) => page.startsWith(`${folder}/`)) ?? true);
   const results = [];
   // The later checks have no meaning if one of these steps failed.
@@ -58,9 +74,9 @@ async function checkTarballs(root, directory, laterChecks, pages) {
     results.push({ title, note, problem });
     return problem === undefined;
   };
-  if (!(await step('builds from an empty dist', stageRelease(root, stage, pages && ['--noCheck'])))) return results;
-  if (!(await step(`packs ${packages.length} packages`, packAll(stage, tarballs)))) return results;
-  if (hasBundle(root) && (pages?.some((page) => !page.includes('/')) ?? true)) {
+  if (!(await step('builds from an empty dist', stageRelease(root, stage, pages && ['--noCheck'], packages)))) return results;
+  if (!(await step(`packs ${packages.length} packages`, packAll(stage, tarballs, packages)))) return results;
+  if (hasBundle(root) && only === undefined && (pages?.some((page) => !page.includes('/')) ?? true)) {
     if (!(await step('packs the bundle', packBundle(stage, tarballs)))) return results;
     results.push({ title: 'the documents of the bundle', problems: documentProblems(tarballOf(tarballs, readManifest(stage))) });
   }
@@ -71,7 +87,11 @@ async function checkTarballs(root, directory, laterChecks, pages) {
   const within = (name) => ({ root, stage, tarballs, packages, directory: join(directory, name) });
   if (chosen.length > 0) {
     if (!(await step('installs into empty consumers', installConsumers(within('consumers'))))) return results;
-    results.push(...(await tryConsumers({ ...within('consumers'), packages: chosen })));
+    const built = new Set(packages.map(({ manifest }) => manifest.name));
+    const absent = publicPackages(root)
+      .map(({ manifest }) => manifest.name)
+      .filter((name) => !built.has(name));
+    results.push(...(await tryConsumers({ ...within('consumers'), packages: chosen, absent })));
   }
   return hasBundle(root) ? [...results, ...(await laterChecks(within))] : results;
 }

@@ -46,13 +46,16 @@ export async function installConsumers({ stage, tarballs, directory, packages })
 
 /**
  * Uses the packages like their users: loads and type-checks every entry, starts every program and runs every first example.
+ * An example is left out if it imports one of the `absent` packages, which a release of single packages has not built.
  *
- * @param {{ root: string, stage: string, place: string, packages: readonly { folder: string, manifest: any }[] }} setup
+ * @param {{ root: string, stage: string, directory: string, packages: readonly { folder: string, manifest: any }[], absent: readonly string[] }} setup
  * @returns {Promise<{ title: string, problem?: string | undefined, note?: string }[]>}
  */
-export async function tryConsumers({ root, stage, directory, packages }) {
+export async function tryConsumers({ root, stage, directory, packages, absent }) {
   const entries = packages.flatMap(({ manifest }) => entriesOf(manifest));
-  const examples = packages.map(({ folder }) => ({ folder, example: readExample(stage, folder) }));
+  const examples = packages
+    .map(({ folder }) => ({ folder, example: readExample(stage, folder) }))
+    .filter(({ example }) => !absent.some((name) => example !== undefined && imports(example.code, name)));
   writeFileSync(join(directory, 'esm', 'main.js'), loadWithImport(entries));
   writeFileSync(join(directory, 'commonjs', 'main.js'), loadWithRequire(entries));
   writeFileSync(join(directory, 'typescript', 'main.ts'), typesOfAll(entries));
@@ -91,6 +94,10 @@ async function tryExample(directory, { folder, example }) {
   mkdirSync(cwd, { recursive: true });
   const program = join(directory, 'typescript', 'out', `${nameOf(folder)}.js`);
   return { title, ...(await runChild(process.execPath, [program], { cwd, limitMs: exampleLimitMs })) };
+}
+
+function imports(code, name) {
+  return new RegExp(`['"]${RegExp.escape(name)}['"/]`, 'u').test(code);
 }
 
 function readExample(stage, folder) {

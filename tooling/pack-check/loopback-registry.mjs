@@ -33,12 +33,8 @@ export async function startRegistry(directory) {
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ name: 'release', password: randomUUID() }),
   });
-  const settings = [
-    `registry=${url}`,
-    `${address}:_authToken=${(await login.json()).token}`,
-    'audit=false',
-    'update-notifier=false',
-  ];
+  const loginSetting = `${address}:_authToken=${(await login.json()).token}`;
+  const settings = [`registry=${url}`, loginSetting, 'audit=false', 'update-notifier=false'];
   writeFileSync(join(directory, '.npmrc'), `${settings.join('\n')}\n`);
   const env = {
     PATH: process.env.PATH,
@@ -56,5 +52,5 @@ export async function startRegistry(directory) {
     server.close();
     server.closeAllConnections();
   };
-  return { url, env, storage, close };
+  return { url, env, storage, loginSetting, close };
 }

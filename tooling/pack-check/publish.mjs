@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { commandLine } from '../setup/child.mjs';
+import { settingIn } from '../setup/pnpm.mjs';
 import { prepare } from '../setup/prepare.mjs';
 import { Problem, runMain } from '../setup/problem.mjs';
 import { during } from '../setup/progress.mjs';
@@ -18,6 +19,7 @@ import { publicPackages, readManifest } from './public-packages.mjs';
 import { publishOptions } from './publish-options.mjs';
 import { publishedVersions } from './published-versions.mjs';
 import { tagReleases } from './release-tags.mjs';
+import { isSameRegistry } from './same-registry.mjs';
 import { scratchFolder } from './scratch-folder.mjs';
 import { tarballOf, unpack } from './tarballs.mjs';
 
@@ -30,9 +32,10 @@ await runMain(async () => {
   const { names, chosen, others } = planRelease(options);
   const scopeSetting = `${names.scope}:registry`;
   // The bundle may have no scope, but must not go to the public registry while its parts go to a private one.
-  const registry = options.registry ?? (await npmSetting(scopeSetting)) ?? (await npmSetting('registry'));
+  const registry = options.registry ?? (await configuredRegistry(scopeSetting));
   // A scope's registry in an .npmrc takes precedence over --registry.
   const where = [`--registry=${registry}`, `--${scopeSetting}=${registry}`];
+  if (!options.dryRun) await checkLogin(registry, where);
   const missing = await missingAt(where, [...chosen, ...others]);
   const toPublish = chosen.filter((release) => missing.includes(release));
   for (const { title } of chosen.filter((release) => !missing.includes(release))) print(`${title} is there already`);
@@ -69,6 +72,17 @@ function planRelease(options) {
   return { names, chosen, others: all.filter((release) => !chosen.includes(release)) };
 }
 
+/** The registry of npm's settings. A variable that names another one shows that the user may mean that, so nothing is guessed. */
+async function configuredRegistry(scopeSetting) {
+  const registry = (await npmSetting(scopeSetting)) ?? (await npmSetting('registry'));
+  const ofPnpm = settingIn(process.env, 'pnpm', 'registry');
+  if (ofPnpm === undefined || isSameRegistry(ofPnpm, registry)) return registry;
+  throw new Problem(
+    `pnpm_config_registry names ${ofPnpm}, but npm's settings name ${registry}.`,
+    'choose one with --registry URL.',
+  );
+}
+
 async function npmSetting(key) {
   const { output, problem } = await runChild('npm', ['config', 'get', key], { cwd: root, limitMs });
   if (problem !== undefined) throw new Problem(problem, again);
@@ -94,8 +108,7 @@ async function publishAll(releases, { names, registry, where, tag, tarballs: giv
   const scratch = scratchFolder();
   // Packing adds settings for pnpm to the environment, of which npm would warn.
   const env = { ...process.env };
-  await checkLogin(registry, where);
-  const tarballs = given ?? (await packAndCheck(scratch));
+  const tarballs = given ?? (await packAndCheck(scratch, releases));
   // All are prepared first, so that a bad tarball is found while nothing is published.
   const packed = releases.map(({ manifest }, i) => named(tarballOf(tarballs, manifest), join(scratch, `package-${i}`), names));
   const provenance = provenanceFlags(registry, await publicRegistry(), process.env);
@@ -111,8 +124,8 @@ async function publishAll(releases, { names, registry, where, tag, tarballs: giv
 }
 
 /**
- * Notices a missing login before the build, which takes minutes. Trusted publishing logs in only during `npm publish`, and some registries
- * lack `npm whoami`, so nothing but a refusal counts.
+ * Notices a missing login before the build, and before a private registry refuses to list its versions. Trusted publishing logs in only
+ * during `npm publish`, and some registries lack `npm whoami`, so nothing but a refusal counts.
  */
 async function checkLogin(registry, where) {
   if (process.env.ACTIONS_ID_TOKEN_REQUEST_URL || process.env.NPM_ID_TOKEN) return;
@@ -125,10 +138,11 @@ async function checkLogin(registry, where) {
 }
 
 /** Returns the folder of the tarballs. */
-async function packAndCheck(directory) {
+async function packAndCheck(directory, releases) {
   Object.assign(process.env, await prepare());
   const { checkOffline } = await import('./check-release.mjs');
-  const results = await during('building, packing and checking', () => checkOffline(root, directory));
+  const names = releases.map(({ manifest }) => manifest.name);
+  const results = await during('building, packing and checking', () => checkOffline(root, directory, names));
   const problems = results.flatMap(({ title, problems: texts }) => texts.map((text) => `✗ ${title}: ${text}`));
   if (problems.length > 0) throw new Problem(`${problems.join('\n')}\nNothing was published.`, again);
   return join(directory, 'tarballs');

@@ -25,13 +25,14 @@ const leftOut = new Set(['dist', 'node_modules', 'test', 'bench', '.turbo', '.ca
  * @param {string} root
  * @param {string} stage
  * @param {readonly string[]} flags further arguments for the compiler
+ * @param {readonly { folder: string }[]} packages those to build, which must include their dependencies
  */
-export async function stageRelease(root, stage, flags = []) {
+export async function stageRelease(root, stage, flags = [], packages = publicPackages(root)) {
   mkdirSync(stage, { recursive: true });
   for (const file of rootFiles)
     if (existsSync(join(root, file))) cpSync(join(root, file), join(stage, file), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(stage, 'node_modules'), 'junction');
-  const folders = publicPackages(root).map(({ folder }) => folder);
+  const folders = packages.map(({ folder }) => folder);
   // pnpm also has to know the other packages and their versions, so their manifests are copied.
   for (const { folder } of workspacePackages(root)) {
     mkdirSync(join(stage, folder), { recursive: true });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
-import { checkRelease } from '../check-release.mjs';
+import { checkOffline, checkRelease } from '../check-release.mjs';
 
 // A small workspace with two packages. Each test breaks it in one way, to see that the check finds the problem.
 const repository = dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
@@ -72,7 +72,7 @@ const sound: Files = {
 };
 
 /** The problems of a workspace, as `title: text`. */
-async function problemsOf(changes: Files): Promise<readonly string[]> {
+async function problemsOf(changes: Files, check = checkRelease): Promise<readonly string[]> {
   const directory = mkdtempSync(join(realpathSync(tmpdir()), 'quorate-pack-check-'));
   places.push(directory);
   const root = join(directory, 'root');
@@ -85,7 +85,7 @@ async function problemsOf(changes: Files): Promise<readonly string[]> {
   symlinkSync(join(repository, 'node_modules', 'typescript'), join(root, 'node_modules', 'typescript'));
   mkdirSync(join(root, 'packages/high/node_modules/@sample'), { recursive: true });
   symlinkSync('../../../low', join(root, 'packages/high/node_modules/@sample/low'));
-  const results = await checkRelease(root, join(directory, 'work'));
+  const results = await check(root, join(directory, 'work'));
   return results.flatMap(({ title, problems }) => problems.map((problem) => `${title}: ${problem}`));
 }
 
@@ -131,6 +131,18 @@ describe('a release', { timeout: limitMs }, () => {
     expect(text).toMatch(/^tool --help: [^]*no help/m);
     expect(text).toMatch(/^apps\/tool: first example: README.md has no/m);
     expect(text).toMatch(/^packages\/low: first example: [^]*an example that throws/m);
+  });
+
+  test('of one package builds and checks only that package and its dependencies', async () => {
+    const changes = {
+      'apps/tool/package.json': manifest('tool'),
+      'apps/tool/tsconfig.json': settings(),
+      'apps/tool/src/index.ts': 'export const three: string = 3;\n',
+      'packages/high/README.md': readme("import { three } from '@sample/tool';\nconsole.log(three);"),
+      'packages/low/README.md': readme("throw new Error('an example that throws');"),
+    };
+    const problems = await problemsOf(changes, (root, directory) => checkOffline(root, directory, ['@sample/high']));
+    expect(problems).toEqual([expect.stringMatching(/^packages\/low: first example: [^]*an example that throws/)]);
   });
 
   test('goes no further than a build that fails', async () => {

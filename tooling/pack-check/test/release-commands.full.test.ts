@@ -1,13 +1,25 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { runChild } from '../child.mjs';
 import { startRegistry } from '../loopback-registry.mjs';
 import { readManifest } from '../public-packages.mjs';
 import { tarballOf } from '../tarballs.mjs';
+import { startSecondRegistry } from './second-registry.ts';
 
 // The real commands in a small workspace, with a registry on loopback. pack-check releases the real packages.
 const limitMs = 180_000;
@@ -70,6 +82,9 @@ async function pack(): Promise<void> {
 beforeEach(async () => {
   directory = mkdtempSync(join(realpathSync(tmpdir()), 'quorate-release-commands-'));
   registry = await startRegistry(join(directory, 'registry'));
+  // The guide asks only for Node and npm.
+  const folders = (registry.env.PATH ?? '').split(delimiter);
+  registry.env.PATH = folders.filter((folder) => !folder.includes(join('node_modules', 'pnpm'))).join(delimiter);
   write(sources);
   symlinkSync(near('../../../node_modules'), inTree('node_modules'), 'junction');
   await git('init', '--initial-branch=main');
@@ -110,6 +125,21 @@ describe('the release commands', { timeout: limitMs }, () => {
     expect((await runChild(process.execPath, args, { cwd: inTree(), env, limitMs })).problem).toMatch(
       /not logged in.*npm login/su,
     );
+  });
+
+  test('publish to the registry that the user has named, whatever the settings say', async () => {
+    const named = await startSecondRegistry(registry, join(directory, 'named'));
+    onTestFinished(named.close);
+    appendFileSync(registry.env.npm_config_userconfig, `@acme:registry=${registry.url}\n`);
+    await version();
+    await pack();
+    const args = [near('../publish.mjs'), `--tarballs=${directory}`, ...ownName, 'low'];
+    const env = { ...registry.env, pnpm_config_registry: named.url };
+    const unclear = await runChild(process.execPath, args, { cwd: inTree(), env, limitMs });
+    expect(unclear.problem).toContain('choose one with --registry');
+    await outputOf(run(process.execPath, [...args, `--registry=${named.url}`]));
+    expect(readdirSync(join(named.storage, '@acme'))).toEqual(['low']);
+    expect(existsSync(join(registry.storage, '@acme'))).toBe(false);
   });
 
   test('publish one package under another scope, and then a patch of what it pins', async () => {

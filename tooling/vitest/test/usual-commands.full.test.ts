@@ -11,6 +11,7 @@ import { waitingChangesets } from '../../pack-check/next-versions.mjs';
 import { readManifest, workspacePackages, writeJson } from '../../pack-check/public-packages.mjs';
 import { stageRelease } from '../../pack-check/stage.mjs';
 import { packAll } from '../../pack-check/tarballs.mjs';
+import { startSecondRegistry } from '../../pack-check/test/second-registry.ts';
 import { root } from '../../setup/repository.mjs';
 
 // The commands of CONTRIBUTING.md in a fresh copy, in which only quorum has tests, and only three packages are public.
@@ -135,28 +136,32 @@ test('a type error fails the build and the type check', async () => {
   await expect(run(`pnpm ${filter} typecheck`)).rejects.toThrow('TS2322');
 });
 
-test('changesets publishes the same tarballs as release:publish', async () => {
-  const registries = [await startRegistry(join(scratch, 'first')), await startRegistry(join(scratch, 'second'))] as const;
-  onTestFinished(() => registries.forEach((registry) => registry.close()));
-  // changesets reads the registry only from this variable.
-  const at = (i: 0 | 1) => ({ env: { ...registries[i].env, npm_config_registry: registries[i].url } });
-  await expect(run('pnpm publish --no-git-checks', { ...at(0), cwd: quorum })).rejects.toThrow('has no version yet');
+test('changesets publishes to the named registry, and the same tarballs as release:publish', async () => {
+  const usual = await startRegistry(join(scratch, 'usual'));
+  const named = await startSecondRegistry(usual, join(scratch, 'named'));
+  onTestFinished(() => [usual, named].forEach((registry) => registry.close()));
+  const naming = (variable: string) => ({ env: { ...usual.env, [variable]: named.url } });
+  await expect(run('pnpm publish --no-git-checks', { env: usual.env, cwd: quorum })).rejects.toThrow('has no version yet');
   await expect(run('npm pack', { cwd: quorum })).rejects.toThrow('use pnpm');
   await run('pnpm changeset version');
   await commit();
   expect(readManifest(quorum).version).toBe('0.1.0');
   writeFileSync(join(quorum, 'dist/of-a-deleted-source.js'), '');
-  await run('pnpm changeset publish', at(0));
-  const manifest = await (await fetch(`${registries[0].url}@quorate/replicated-log/0.1.0`)).text();
+  const misnamed = naming('npm_config_registry');
+  await expect(run('pnpm publish', { ...misnamed, cwd: quorum })).rejects.toThrow('set pnpm_config_registry');
+  await expect(run('pnpm changeset publish', misnamed)).rejects.toThrow('prepack');
+  await run('pnpm changeset publish', naming('pnpm_config_registry'));
+  expect(existsSync(join(usual.storage, '@quorate'))).toBe(false);
+  const manifest = await (await fetch(`${named.url}@quorate/replicated-log/0.1.0`)).text();
   expect(manifest).toContain('"^0.1.0"');
   expect(manifest).not.toMatch(/vitest|workspace:|@quorate\/source|\.cache\/package/u);
 
   const stage = join(scratch, 'stage');
   expect((await stageRelease(copy, stage)) ?? (await packAll(stage, join(scratch, 'tarballs')))).toBeUndefined();
-  await run(`npm run release:publish -- --tarballs ../tarballs ${published.join(' ')}`, at(1));
+  await run(`npm run release:publish -- --tarballs ../tarballs ${published.join(' ')}`, { env: usual.env });
   for (const name of published) {
-    const tarball = (i: 0 | 1) => readFileSync(join(registries[i].storage, `@quorate/${name}/${name}-0.1.0.tgz`));
-    expect(tarball(0).equals(tarball(1)), name).toBe(true);
+    const tarball = ({ storage }: typeof usual) => readFileSync(join(storage, `@quorate/${name}/${name}-0.1.0.tgz`));
+    expect(tarball(named).equals(tarball(usual)), name).toBe(true);
   }
   expect(await run('git status --porcelain')).toBe('');
 });
