@@ -15,7 +15,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/toolchain
       - run: npm run build
       - run: node apps/sim/bin/quorate-sim.mjs campaign --seeds "$SEEDS" --out campaign
@@ -32,7 +32,7 @@ jobs:
               node apps/sim/bin/quorate-sim.mjs run --protocol $protocol --workload $workload --first-seed "$(date +%s)" --seeds 20 --trace-dir campaign
             done
           done
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: campaign
@@ -42,7 +42,7 @@ jobs:
     outputs:
       names: ${{ steps.list.outputs.names }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - id: list
         run: echo "names=$(node tooling/setup/test-nightly.mjs --list | jq -R . | jq -sc .)" >>"$GITHUB_OUTPUT"
   nightly:
@@ -54,7 +54,7 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.parts.outputs.names) }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # .ci/install checks for the releases in the history
       - uses: ./.github/actions/toolchain

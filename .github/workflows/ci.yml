@@ -18,7 +18,7 @@ jobs:
       matrix:
         phase: [checks, quick, rest, long, timed, clients, compat, packing]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the upgrade tests build the releases from history
       - uses: ./.github/actions/toolchain
@@ -31,8 +31,8 @@ jobs:
       matrix:
         os: [macos-15, windows-2025]
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: '26'
           package-manager-cache: false

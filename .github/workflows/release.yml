@@ -18,23 +18,23 @@ jobs:
       contents: write # the branch of the pull request
       pull-requests: write
     outputs:
-      waiting: ${{ steps.changesets.outputs.hasChangesets }}
+      waiting: ${{ steps.changesets.outputs.has-changesets }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # a changelog names the commit that brought each changeset
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: '26'
           package-manager-cache: false
-      - uses: changesets/action@v1 # the same major generation as @changesets/cli 2
+      - run: npm run build # installs @changesets/cli, whose version the action checks
+      - uses: changesets/action@v2 # the generation for @changesets/cli 3
         id: changesets
         with:
-          version: npm run release:version
-          commit: 'Release'
-          title: 'Release'
-        env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+          version-script: npm run release:version
+          commit-message: 'Release'
+          pr-title: 'Release'
+          github-token: ${{ secrets.GITHUB_TOKEN }}
   # The tests download and run third-party clients, so this job can write nothing, and nothing that it builds is published.
   test:
     needs: version
@@ -42,7 +42,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the upgrade tests build the releases from history, and the fixtures are compared with it
           persist-credentials: false
@@ -54,15 +54,15 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: '26'
           package-manager-cache: false
       - run: npm run release:dry
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: tarballs
           path: .cache/tarballs
@@ -77,14 +77,14 @@ jobs:
       contents: write # tags and releases
       id-token: write # trusted publishing: npm believes this workflow, and there is no token to steal
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tags of earlier releases
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: '26' # trusted publishing needs its npm, 11.5.1 or newer
           package-manager-cache: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: tarballs
           path: .cache/tarballs

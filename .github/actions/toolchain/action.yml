@@ -5,18 +5,18 @@ description: Node, Go, a JDK, Python, micromamba and user namespaces for the tes
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: '26'
         package-manager-cache: false # pnpm is fetched later
-    - uses: actions/setup-java@v5
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: '25'
-    - uses: actions/setup-python@v6
+    - uses: actions/setup-python@v7
       with:
         python-version: '3.15'
-    - uses: actions/setup-go@v6
+    - uses: actions/setup-go@v7
       with:
         go-version-file: tests/interop/clients/consul-go/go.mod
         cache-dependency-path: tests/interop/clients/go/go.sum
