@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/hashicorp/consul/api"
+	"github.com/hashicorp/consul/api/v2"
 )
 
 func put(c *api.Client, key, value string) {

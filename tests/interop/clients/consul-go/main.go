@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/hashicorp/consul/api"
+	"github.com/hashicorp/consul/api/v2"
 )
 
 const timeout = 30 * time.Second

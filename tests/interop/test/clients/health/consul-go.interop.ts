@@ -8,7 +8,7 @@ import { start } from '../running.ts';
 import { killMember, leaderPosition, useFolder, useHealthMembers } from './health-members.ts';
 
 const version =
-  /consul\/api .*/.exec(readFileSync(new URL('../../../clients/consul-go/go.mod', import.meta.url), 'utf8'))?.[0] ?? '';
+  /consul\/api\/v2 v.*/.exec(readFileSync(new URL('../../../clients/consul-go/go.mod', import.meta.url), 'utf8'))?.[0] ?? '';
 const token = 'a-token-of-the-go-client';
 
 const checks = {
