@@ -30,7 +30,7 @@ export async function bundleCommand(folder, { isAssembled = false } = {}) {
     input: ['./dist/main.js', ...childPrograms.filter((path) => !isAssembled && existsSync(join(cwd, path)))],
     platform: 'node',
     tsconfig: false,
-    checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
+    checks: { bundlerTimings: false, ineffectiveDynamicImport: false, ineffectiveChunkOptimization: false },
     makeAbsoluteExternalsRelative: false,
     plugins: [externalThirdParty(dir, isAssembled), originalLocations(dir, isAssembled)],
     write: false,

@@ -65,7 +65,7 @@ function acknowledgedMs(): number {
 async function deadline(ttlMs: number): Promise<{ readonly deadlineMs: number; readonly firedMs: number }> {
   for (;;) {
     const deadlineMs = acknowledgedMs() + ttlMs;
-    await new Promise((resolve) => setTimeout(resolve, deadlineMs - performance.now()));
+    await new Promise((resolve) => setTimeout(resolve, Math.max(0, deadlineMs - performance.now())));
     if (acknowledgedMs() + ttlMs <= deadlineMs) return { deadlineMs, firedMs: performance.now() };
   }
 }

@@ -27,7 +27,7 @@ function beatEvery(pipe: Pipe, intervalMs: number, intervalId: number): void {
     const sentMs = machineClock();
     pipe.send(encodeHeartbeat({ intervalId, sequence: schedule.take(sentMs), sentMs }));
     pipe.flush();
-    setTimeout(beat, schedule.dueMs - machineClock());
+    setTimeout(beat, Math.max(0, schedule.dueMs - machineClock()));
   };
-  setTimeout(beat, schedule.dueMs - machineClock());
+  setTimeout(beat, Math.max(0, schedule.dueMs - machineClock()));
 }
