@@ -27,11 +27,14 @@ export async function installConsumers({ stage, tarballs, directory, packages })
   // Our declarations use types of Node, which TypeScript programs for Node have installed.
   const types = installed('@types/node', join(here, 'node_modules'));
   const others = [...thirdParties(folders, (name) => names.includes(name)), ...types];
-  const overrides = Object.fromEntries([...ours, ...others.map(([name, folder]) => [name, `file:${folder}`])]);
+  // pnpm would look up even a dependency for another platform. The override "-" removes it.
+  const sourceOf = (folder) => (folder === undefined ? '-' : `file:${folder}`);
+  const overrides = Object.fromEntries([...ours, ...others.map(([name, folder]) => [name, sourceOf(folder)])]);
   mkdirSync(directory, { recursive: true });
   writeJson(join(directory, 'package.json'), { private: true });
-  // JSON is also YAML.
-  writeJson(join(directory, 'pnpm-workspace.yaml'), { packages: ['esm', 'commonjs', 'typescript'], overrides });
+  // JSON is also YAML. With an empty cache, the result does not depend on what this machine has installed before.
+  const cacheDir = join(directory, 'empty-cache');
+  writeJson(join(directory, 'pnpm-workspace.yaml'), { packages: ['esm', 'commonjs', 'typescript'], overrides, cacheDir });
   const dependencies = Object.fromEntries(names.map((name) => [name, '*']));
   for (const [name, type] of Object.entries({ esm: 'module', commonjs: 'commonjs', typescript: 'module' })) {
     mkdirSync(join(directory, name));

@@ -3,11 +3,12 @@ import { dirname, join } from 'node:path';
 
 /**
  * The installed third-party packages that some packages of the workspace depend on: their folders by name. Consumers get the same versions
- * without a registry, so that the check works offline and does not depend on new releases.
+ * without a registry, so that the check works offline and does not depend on new releases. An optional dependency for another
+ * platform is not installed, and has no folder.
  *
  * @param {readonly string[]} folders of packages, each with its own `node_modules`
  * @param {(name: string) => boolean} isOurs
- * @returns {Map<string, string>}
+ * @returns {Map<string, string | undefined>}
  */
 export function thirdParties(folders, isOurs) {
   const found = new Map();
@@ -28,8 +29,11 @@ function namesIn(folder) {
 
 function look(names, modules, isOurs, found) {
   for (const name of names) {
-    // An optional dependency for another platform is not installed.
-    if (isOurs(name) || !existsSync(join(modules, name))) continue;
+    if (isOurs(name)) continue;
+    if (!existsSync(join(modules, name))) {
+      found.getOrInsert(name, undefined);
+      continue;
+    }
     const real = realpathSync(join(modules, name));
     const known = found.get(name);
     if (known === real) continue;
