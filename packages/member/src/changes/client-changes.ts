@@ -26,7 +26,7 @@ interface ClientParts {
   readonly poll: Client['read'];
   /** Runs the selectors and the loops of watchers. */
   readonly slices: TimeSlices;
-  /** The errors before the deadline after which another attempt may help. Default: none, because a client retries by itself. */
+  /** The errors besides `E_TIMEOUT` after which another attempt may help. Default: none, because a client retries by itself. */
   readonly transient?: ReadonlySet<string>;
 }
 
@@ -179,7 +179,9 @@ export class ClientChanges {
         return await read(request, { ...options, timeoutMs: attemptMs });
       } catch (error) {
         if (clock.monotonicMs() >= deadlineMs) continue;
-        if (!this.#parts.transient?.has((error as ConsensusError).code)) throw error;
+        const { code } = error as ConsensusError;
+        // A call that has waited too long behind others is dropped before its deadline.
+        if (code !== 'E_TIMEOUT' && !this.#parts.transient?.has(code)) throw error;
         await sleep(clock, retryMs);
       }
     }
