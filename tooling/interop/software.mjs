@@ -57,7 +57,7 @@ export const software = {
   awsCli: () => pythonPackages('aws-cli', interpreter({})),
   node26: () => process.execPath,
   bun: () => own('QUORATE_TEST_BUN') ?? npmProgram('bun', '1.5.0'),
-  deno: () => own('QUORATE_TEST_DENO') ?? npmProgram('deno', '2.9.6'),
+  deno: () => own('QUORATE_TEST_DENO') ?? npmProgram('deno', '2.9.11'),
 };
 
 function own(variable) {
@@ -99,7 +99,7 @@ function pythonPackages(name, python) {
 
 /** A folder with the jars that a pom.xml names, and the classes of the Java files beside it. */
 function javaClasses(name) {
-  const copy = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies';
+  const copy = 'org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies';
   const files = readdirSync(join(sources, name)).filter((file) => file.endsWith('.java'));
   return install(name, {
     source: name,

@@ -8,7 +8,13 @@
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
-      <version>0.8.7</version>
+      <version>0.8.8</version>
+    </dependency>
+    <!-- The latest patch of the Vert.x that jetcd uses. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-grpc</artifactId>
+      <version>4.5.35</version>
     </dependency>
   </dependencies>
 </project>

@@ -19,7 +19,7 @@ const loads: Readonly<Record<string, string>> = {
 };
 
 const official =
-  'etcd’s official Go client, v3.7.4, on 100 connections that are spread over the members and opened beforehand. Each caller waits for its put of a new key with 256 bytes of value. A round starts a fresh cluster of each product, which gets three loads without a warm-up or a pause: 100 000 puts from 1 000 callers (cold), the same again (warm), and 50 000 puts from 100 callers.';
+  'etcd’s official Go client, v3.7.5, on 100 connections that are spread over the members and opened beforehand. Each caller waits for its put of a new key with 256 bytes of value. A round starts a fresh cluster of each product, which gets three loads without a warm-up or a pause: 100 000 puts from 1 000 callers (cold), the same again (warm), and 50 000 puts from 100 callers.';
 
 const checkPerf =
   'Stock etcdctl on a fresh cluster: 1 000 clients put new keys. A run lasts 60 s, so there are few rounds. The tool sends at most 15 000 puts a second, and is a heavy client on the same cores: both cap the ratio. CPU time is read before it deletes its keys.';

@@ -9,20 +9,20 @@ importers:
   .:
     dependencies:
       '@tailwindcss/postcss':
-        specifier: 4.3.5
-        version: 4.3.5
+        specifier: 4.3.6
+        version: 4.3.6
       next:
         specifier: 16.5.3
         version: 16.5.3(react-dom@19.3.1(react@19.3.1))(react@19.3.1)
       react:
-        specifier: ^19.2.0
+        specifier: ^19.3.1
         version: 19.3.1
       react-dom:
-        specifier: ^19.2.0
+        specifier: ^19.3.1
         version: 19.3.1(react@19.3.1)
       tailwindcss:
-        specifier: 4.3.5
-        version: 4.3.5
+        specifier: 4.3.6
+        version: 4.3.6
 
 packages:
 
@@ -336,69 +336,69 @@ packages:
   '@swc/helpers@0.5.24':
     resolution: {integrity: sha512-6tcXo4kA8HgGO7AVmawB57RYi/piBPYVHVcO6dXjX+SZw8GoHmi262sp4v2Ha2kNP9Cx84qei27yT+fjS1lxgg==}
 
-  '@tailwindcss/node@4.3.5':
-    resolution: {integrity: sha512-yT53FzV4ke0cr/BguDxhWMpm5MJu1O2muzk+tKw6lKHjODAsYArBbWwFbJiaksfzFv1tpkO9QHGzmfs1hJT66g==}
+  '@tailwindcss/node@4.3.6':
+    resolution: {integrity: sha512-kzMsyxotS+1hqU4guJUTPNleX0YDQVQD04/dx8YVX4mBDpnLKhwi0duxuDsjodAFMx5kjmqVKr89CopJqMo7Ng==}
 
-  '@tailwindcss/oxide-android-arm64@4.3.5':
-    resolution: {integrity: sha512-Se0z5xMqcSQanJD1IYmO0cGpK3iv0fp3ZsIT7xRJZ1Da5PghvNoc46zz4jIQn+aan3dV9T8AermFNN9QPmsh0Q==}
+  '@tailwindcss/oxide-android-arm64@4.3.6':
+    resolution: {integrity: sha512-aKBMVXVZ9V297p17wd2HX1sP5PetIJu6j4lAyFaW8O09NiB01hiDSuwz5nPvFsx8t7ykrzZOM0MAksB/jcdBxQ==}
     engines: {node: '>= 20'}
     cpu: [arm64]
     os: [android]
 
-  '@tailwindcss/oxide-darwin-arm64@4.3.5':
-    resolution: {integrity: sha512-UPrgTDuUbvmqGMZuCnmI3FKee/tYKzKdp00/kuB4oSGB213VYg8QTdF7lVhnPoBXq/mIfJ+ILoBFqNOboWcMwQ==}
+  '@tailwindcss/oxide-darwin-arm64@4.3.6':
+    resolution: {integrity: sha512-60DnefFSRt0G8BAzdH6VxCA2mk3TfwkkmOWFX8t9hEE1Z5paq95YTjOxJafWqqZAwKjyCcJxz5G5gilw2y5i8A==}
     engines: {node: '>= 20'}
     cpu: [arm64]
     os: [darwin]
 
-  '@tailwindcss/oxide-darwin-x64@4.3.5':
-    resolution: {integrity: sha512-E+p7HEtjI0b8D7kbbWxH067cGui6d4c79COGko9fAPVE3rwc1E7ld2HFCbaG86AOGWS5VKQYqZOaf38ya4uxTQ==}
+  '@tailwindcss/oxide-darwin-x64@4.3.6':
+    resolution: {integrity: sha512-LJhHLTQSkPfEgQzaTNHXQITpI48uZAai1uz3tMLy7K36i5pk/Sv+H/e0tMYGbR9h/AHRu5LOV3GHx7+CuqDVcg==}
     engines: {node: '>= 20'}
     cpu: [x64]
     os: [darwin]
 
-  '@tailwindcss/oxide-freebsd-x64@4.3.5':
-    resolution: {integrity: sha512-yWEWcWyAG7rWOcTpJTjdhQ3pcaFY2h+0bqTRfgU3G2fz87ZU3AKdvdZKhslD+kyHnjBUWKvNdRYwIYC5dI1tIg==}
+  '@tailwindcss/oxide-freebsd-x64@4.3.6':
+    resolution: {integrity: sha512-l8NNTFuFdnPMvHfL/APK6kQwedHQHJhuYrJNEMcQC45yAUYvNzKDNwg5SyYxmBsbf3JDCbOZdB0RFragnmCE5w==}
     engines: {node: '>= 20'}
     cpu: [x64]
     os: [freebsd]
 
-  '@tailwindcss/oxide-linux-arm-gnueabihf@4.3.5':
-    resolution: {integrity: sha512-WmeVjtJhZlr+smpqcdR2kQkkn6arHIJnUIBxTO2EJcTLGY1ecVXNo2hbSn8xc0IH2aEtys936iMWKGyj0GaKnA==}
+  '@tailwindcss/oxide-linux-arm-gnueabihf@4.3.6':
+    resolution: {integrity: sha512-tfpewoQTcoeohn1/btHVbqS/u7Qw4qoFrB3B3xkCqXmgo3qYafBYh0dM0er089YEzqFklCCcyMLk/ubnb3U1+g==}
     engines: {node: '>= 20'}
     cpu: [arm]
     os: [linux]
 
-  '@tailwindcss/oxide-linux-arm64-gnu@4.3.5':
-    resolution: {integrity: sha512-DTCSyucc6ShMp1QMqV5R94Z7xlgNgUzkGmFF1rL5HH2Qjy4eSmEqy+YLGkqqYvWa4sILtgrBt1JjRKbneQtiFQ==}
+  '@tailwindcss/oxide-linux-arm64-gnu@4.3.6':
+    resolution: {integrity: sha512-5tx01IqRIIVnzGYxDbDK0wzrBWnCmxhiAXKRMqgGKMNomnEULOykMxfGA/XRDa7v0ujnCrc3AO/iCXmyTJc31w==}
     engines: {node: '>= 20'}
     cpu: [arm64]
     os: [linux]
     libc: [glibc]
 
-  '@tailwindcss/oxide-linux-arm64-musl@4.3.5':
-    resolution: {integrity: sha512-H9lsvO4x9E4nE4Hi8h7NHHw0O/kcVSu+iOyFHNGdYzazGgDjFHZbE6S3hQ8kMcbNXSBlMdNi67LV5EVqtpaJtw==}
+  '@tailwindcss/oxide-linux-arm64-musl@4.3.6':
+    resolution: {integrity: sha512-1WrpUDtyN5dzL8NItvMUhZDWZtXI0i3NiO+OYc85JaNCrmx7eKL+TmIvRNVhw5UHKg3gTIK/pJAVoQKBaJzTeA==}
     engines: {node: '>= 20'}
     cpu: [arm64]
     os: [linux]
     libc: [musl]
 
-  '@tailwindcss/oxide-linux-x64-gnu@4.3.5':
-    resolution: {integrity: sha512-4uxQvtBvPuIdl13WfUBj9xMZHH14PtHZ8OZdtLmdyDtG66sCa1t599NZT+jagkUzRtWhuul1qRZQ1nAJscXN5g==}
+  '@tailwindcss/oxide-linux-x64-gnu@4.3.6':
+    resolution: {integrity: sha512-DbjngIyCUP6CylfLwLXvG8f+CumfFKWqDoaCQ+UcLsRKt/qG+TpqW1BdfWe5JwBKPZ7350zBcxvdZJudD5izQA==}
     engines: {node: '>= 20'}
     cpu: [x64]
     os: [linux]
     libc: [glibc]
 
-  '@tailwindcss/oxide-linux-x64-musl@4.3.5':
-    resolution: {integrity: sha512-0JQAzs7jwbA7O6+z/adU+Jk3AXwsu3npAhtr5escXS7TqEqWcaDV7qHuI+0Vy/KQRuVGnLQREcSJWYauyV3oqg==}
+  '@tailwindcss/oxide-linux-x64-musl@4.3.6':
+    resolution: {integrity: sha512-jH525B6B1u7rnktvZnuT84SYb4tDQIYeEOOnSgRDz4/yLKa5lp0C/igqGQu6GKNx4LqA2sGHaXvGkGlmEnUgLA==}
     engines: {node: '>= 20'}
     cpu: [x64]
     os: [linux]
     libc: [musl]
 
-  '@tailwindcss/oxide-wasm32-wasi@4.3.5':
-    resolution: {integrity: sha512-OJhFmlEfdzMr+avACdi40RPtnkW0B6hXyxL/8r+tnEHBWZji36CYRjEXrrvgBmaYsD3oEOBqwYFRKsYvzFe7Bw==}
+  '@tailwindcss/oxide-wasm32-wasi@4.3.6':
+    resolution: {integrity: sha512-2TJvV6yqJYEqWugaHRwDJvsrbAyFWwNAiYfzSXjvXGEEO0RhFNITJ4zEjuxtoFsSkbCtUa0hDO11VkIF6z4v3g==}
     engines: {node: ^20.19.0 || ^22.13.0 || >=23.5.0}
     bundledDependencies:
       - '@napi-rs/wasm-runtime'
@@ -408,24 +408,24 @@ packages:
       - '@emnapi/wasi-threads'
       - tslib
 
-  '@tailwindcss/oxide-win32-arm64-msvc@4.3.5':
-    resolution: {integrity: sha512-9o8jgthi+QE5eandnboiJT64VQfnIArfZzSTdgbhEK5aafdiu2jTW9Honi/mwYHxBZuH1vAC57IFyrh+0iK5Gg==}
+  '@tailwindcss/oxide-win32-arm64-msvc@4.3.6':
+    resolution: {integrity: sha512-y1jS7R0lulkh5XIJV4s1CbYidzsT+Wb4Rrzds2t7ehBDrYzRVAXYDTU6gxjT/pEnDcdsIuIp1d/QT9/Pig4RFg==}
     engines: {node: '>= 20'}
     cpu: [arm64]
     os: [win32]
 
-  '@tailwindcss/oxide-win32-x64-msvc@4.3.5':
-    resolution: {integrity: sha512-XiKFfIy1RWe7qK4WqByxNW7Oz1/nkOy8o/BWhHminyV1PmpUd8Eedj5v2A8h2kpqeVlz6xRnwk9Fr/ZXNLcZfg==}
+  '@tailwindcss/oxide-win32-x64-msvc@4.3.6':
+    resolution: {integrity: sha512-DL7ezTQcc4cCqTC/zaCQJhCHdR9S5T69RKDE2DppkbAthGHJuprBOaGcceCtSZfI8Voll8DX3OiAp7zi6ARvpQ==}
     engines: {node: '>= 20'}
     cpu: [x64]
     os: [win32]
 
-  '@tailwindcss/oxide@4.3.5':
-    resolution: {integrity: sha512-PynqGLZsZvwM9tqD/CUxkOIfyd6K5elZ2MooauzJryP/UqXYgi3yYbtt3N0Xe+MHV/eFKPFQCEfIKAqlAS1CBg==}
+  '@tailwindcss/oxide@4.3.6':
+    resolution: {integrity: sha512-5AHwWnE9941Vx8eqwLAuMwcdZg6ikkd/j1sTQyIngvx9uw8rKI1MN8lyyix14LfBeKuCL5VNTkWPEIvIUJYNUQ==}
     engines: {node: '>= 20'}
 
-  '@tailwindcss/postcss@4.3.5':
-    resolution: {integrity: sha512-FAV37Tlx9wBiT/hkfgVD0Q6CWsP2oUX3lf28nrfjW8+ksILjnpuFulUqWDfNR4/ZiEHHDRBX8DUTzD1Rys687A==}
+  '@tailwindcss/postcss@4.3.6':
+    resolution: {integrity: sha512-so/KSwDmaLZ33Rjx67AOmWStPpCDg0jloy8S5IyvcFex/G/aQjqgJ6hrKeqO4bfLHYFXTYN1djaKdqBRKJYdww==}
 
   baseline-browser-mapping@2.11.47:
     resolution: {integrity: sha512-DgQO4E9pKdgLSv5X5TutYIdi6tAgKmOPYHSw3QIIrGcJwuLRk6RiPSjiwhX99KLmXpJ8PCwRh4ROJAMedCgIWQ==}
@@ -610,8 +610,8 @@ packages:
       babel-plugin-macros:
         optional: true
 
-  tailwindcss@4.3.5:
-    resolution: {integrity: sha512-FcQk9BuffmEHJP2G0XmB2SplU1aLTI7j07Kunk+U74Ny+XiWOtzXz9aujFZ/avntw1e2cOv/3PkgzflQ7gX2vQ==}
+  tailwindcss@4.3.6:
+    resolution: {integrity: sha512-SQ06mPaf5bK1tJOgExTbmETncvfhn0vV9eb88M9NpnNY7yshP4h/W6dpjE22FTIbnzd1ON3KzpAvKxZnnyi91w==}
 
   tapable@2.3.6:
     resolution: {integrity: sha512-PLvwBVHOkT+I3o03s88ZTNf9xid1+7kS5qGKxIXUsC8iEfpmvRYCzptLiajDcpbS8tVmMUlAFQk9NdgF1UUQWA==}
@@ -830,7 +830,7 @@ snapshots:
 
   '@swc/helpers@0.5.24': {}
 
-  '@tailwindcss/node@4.3.5':
+  '@tailwindcss/node@4.3.6':
     dependencies:
       '@jridgewell/remapping': 2.3.5
       enhanced-resolve: 5.28.0
@@ -838,66 +838,66 @@ snapshots:
       lightningcss: 1.33.0
       magic-string: 1.5.4
       source-map-js: 1.3.0
-      tailwindcss: 4.3.5
+      tailwindcss: 4.3.6
 
-  '@tailwindcss/oxide-android-arm64@4.3.5':
+  '@tailwindcss/oxide-android-arm64@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-darwin-arm64@4.3.5':
+  '@tailwindcss/oxide-darwin-arm64@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-darwin-x64@4.3.5':
+  '@tailwindcss/oxide-darwin-x64@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-freebsd-x64@4.3.5':
+  '@tailwindcss/oxide-freebsd-x64@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-linux-arm-gnueabihf@4.3.5':
+  '@tailwindcss/oxide-linux-arm-gnueabihf@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-linux-arm64-gnu@4.3.5':
+  '@tailwindcss/oxide-linux-arm64-gnu@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-linux-arm64-musl@4.3.5':
+  '@tailwindcss/oxide-linux-arm64-musl@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-linux-x64-gnu@4.3.5':
+  '@tailwindcss/oxide-linux-x64-gnu@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-linux-x64-musl@4.3.5':
+  '@tailwindcss/oxide-linux-x64-musl@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-wasm32-wasi@4.3.5':
+  '@tailwindcss/oxide-wasm32-wasi@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-win32-arm64-msvc@4.3.5':
+  '@tailwindcss/oxide-win32-arm64-msvc@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide-win32-x64-msvc@4.3.5':
+  '@tailwindcss/oxide-win32-x64-msvc@4.3.6':
     optional: true
 
-  '@tailwindcss/oxide@4.3.5':
+  '@tailwindcss/oxide@4.3.6':
     optionalDependencies:
-      '@tailwindcss/oxide-android-arm64': 4.3.5
-      '@tailwindcss/oxide-darwin-arm64': 4.3.5
-      '@tailwindcss/oxide-darwin-x64': 4.3.5
-      '@tailwindcss/oxide-freebsd-x64': 4.3.5
-      '@tailwindcss/oxide-linux-arm-gnueabihf': 4.3.5
-      '@tailwindcss/oxide-linux-arm64-gnu': 4.3.5
-      '@tailwindcss/oxide-linux-arm64-musl': 4.3.5
-      '@tailwindcss/oxide-linux-x64-gnu': 4.3.5
-      '@tailwindcss/oxide-linux-x64-musl': 4.3.5
-      '@tailwindcss/oxide-wasm32-wasi': 4.3.5
-      '@tailwindcss/oxide-win32-arm64-msvc': 4.3.5
-      '@tailwindcss/oxide-win32-x64-msvc': 4.3.5
+      '@tailwindcss/oxide-android-arm64': 4.3.6
+      '@tailwindcss/oxide-darwin-arm64': 4.3.6
+      '@tailwindcss/oxide-darwin-x64': 4.3.6
+      '@tailwindcss/oxide-freebsd-x64': 4.3.6
+      '@tailwindcss/oxide-linux-arm-gnueabihf': 4.3.6
+      '@tailwindcss/oxide-linux-arm64-gnu': 4.3.6
+      '@tailwindcss/oxide-linux-arm64-musl': 4.3.6
+      '@tailwindcss/oxide-linux-x64-gnu': 4.3.6
+      '@tailwindcss/oxide-linux-x64-musl': 4.3.6
+      '@tailwindcss/oxide-wasm32-wasi': 4.3.6
+      '@tailwindcss/oxide-win32-arm64-msvc': 4.3.6
+      '@tailwindcss/oxide-win32-x64-msvc': 4.3.6
 
-  '@tailwindcss/postcss@4.3.5':
+  '@tailwindcss/postcss@4.3.6':
     dependencies:
       '@alloc/quick-lru': 5.3.0
-      '@tailwindcss/node': 4.3.5
-      '@tailwindcss/oxide': 4.3.5
+      '@tailwindcss/node': 4.3.6
+      '@tailwindcss/oxide': 4.3.6
       postcss: 8.5.35
-      tailwindcss: 4.3.5
+      tailwindcss: 4.3.6
 
   baseline-browser-mapping@2.11.47: {}
 
@@ -1064,7 +1064,7 @@ snapshots:
       client-only: 0.0.1
       react: 19.3.1
 
-  tailwindcss@4.3.5: {}
+  tailwindcss@4.3.6: {}
 
   tapable@2.3.6: {}
 
