@@ -131,8 +131,7 @@ export class SourceConnection {
   }
 
   close(): void {
-    // Destroy the session later: Node 20 can loop forever if a session ends in the same turn that reports a stream reset.
-    setImmediate(() => this.session.destroy());
+    this.session.destroy();
   }
 
   private async once<Response>(method: string, type: MessageType<Response>, request: Uint8Array): Promise<Response> {
