@@ -9,7 +9,7 @@ import type { NodeContext } from '../node/node-context.ts';
 
 /** A replica holds a poll for half of this. The next one goes to another replica if that one has been cut off meanwhile. */
 const stallMs = 2000;
-const transient: ReadonlySet<string> = new Set(['E_OVERLOADED', 'E_NO_LEADER', 'E_TIMEOUT', 'E_UNAVAILABLE']);
+const transient: ReadonlySet<string> = new Set(['E_OVERLOADED', 'E_NO_LEADER', 'E_UNAVAILABLE']);
 
 interface WatchedGroup {
   readonly context: NodeContext;
