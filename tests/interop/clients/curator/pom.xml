@@ -5,10 +5,11 @@
   <artifactId>curator</artifactId>
   <version>0</version>
   <dependencies>
+    <!-- Curator's tests run below a chroot, where the client of 3.10.0 cannot remove a watch on "/", also at ZooKeeper's own server. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <version>3.10.0</version>
+      <version>3.9.6</version>
     </dependency>
     <dependency>
       <groupId>org.apache.curator</groupId>
