@@ -10,11 +10,22 @@
       <artifactId>jetcd-core</artifactId>
       <version>0.8.8</version>
     </dependency>
-    <!-- The latest patch of the Vert.x that jetcd uses. -->
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-grpc</artifactId>
-      <version>4.5.35</version>
-    </dependency>
   </dependencies>
+  <!-- The latest patch of jetcd's Vert.x, and the Netty of its gRPC. Maven would otherwise mix Netty 4.1 with 4.2. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc</artifactId>
+        <version>4.5.35</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>4.2.16.Final</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 </project>
