@@ -14,8 +14,8 @@ import { commandLine } from '../setup/child.mjs';
 export function runChild(command, args, { cwd, env = process.env, limitMs, killSignal = 'SIGKILL' }) {
   const options = {
     cwd,
-    // The output is compared as plain text, but some tools add colours in CI.
-    env: { ...env, NO_COLOR: '1', FORCE_COLOR: '0' },
+    // The output is compared as plain text, but some tools add colours in CI. Below "npm run --silent", npm would fail without a reason.
+    env: { ...env, NO_COLOR: '1', FORCE_COLOR: '0', npm_config_loglevel: 'notice' },
     timeout: limitMs,
     killSignal,
     maxBuffer: 1 << 26,

@@ -118,9 +118,9 @@ describe('the release commands', { timeout: limitMs }, () => {
     expect(await outputOf(version())).toContain('all versions stay');
   });
 
-  test('a missing login is named before anything is built', async () => {
+  test.each(['notice', 'silent'])('a missing login is named before anything is built, at the log level %s', async (level) => {
     await version();
-    const env = { ...registry.env, npm_config_userconfig: join(directory, 'no-login') };
+    const env = { ...registry.env, npm_config_userconfig: join(directory, 'no-login'), npm_config_loglevel: level };
     const args = [near('../publish.mjs'), `--registry=${registry.url}`, ...ownName];
     expect((await runChild(process.execPath, args, { cwd: inTree(), env, limitMs })).problem).toMatch(
       /not logged in.*npm login/su,
