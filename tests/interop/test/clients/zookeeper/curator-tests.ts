@@ -40,9 +40,11 @@ const leftOut = {
     PersistentTtlNode#testTouchNodeNotCreated PersistentEphemeralNode#testSetDataWhenDisconnected`,
   // In testReentrant2Threads, the holder and the waiter both wait 10 s. In testKilledSession, Curator closes the session at once if it
   // handles the injected expiry before ZooKeeper's client has marked itself as closed. In testMultiClients, a count that starts
-  // before its client has connected reports the initial value as a change.
+  // before its client has connected reports the initial value as a change. testCallbackNotifyLeader counts callbacks while the
+  // last one may still be queued. In testResettingOf…, a reset in the JVM's common pool must begin before the other latch's is answered.
   "depend on which of the client's threads runs first": `SharedCount#testDisconnectReconnectEventDoesNotFireValueWatcher
-    InterProcess(?:Multi)?Mutex#testReentrant2Threads TreeCache#testKilledSession SharedCount#testMultiClients`,
+    InterProcess(?:Multi)?Mutex#testReentrant2Threads TreeCache#testKilledSession SharedCount#testMultiClients
+    LeaderLatch#testCallbackNotifyLeader LeaderLatch#testResettingOfLeadershipAfterConcurrentLeadershipChange`,
 };
 
 /** Matches the tests that wait for empty containers or expired znodes to be removed. Other tests rely on such znodes staying. */
