@@ -103,7 +103,6 @@ describe('a snapshot', () => {
   it('is refused if it lacks lines or has a partial one, and is read from a buffer that is reused', () => {
     const driver = new Driver();
     driver.write('set', '\u{1F600}');
-    driver.machine.state.removedGroups.set({ name: 'last' });
     const whole = snapshotOf(driver.machine).toString();
     const load = (text: string): string => {
       const machine = healthStateMachine();
@@ -114,6 +113,8 @@ describe('a snapshot', () => {
     };
     expect(load(whole)).toBe(whole);
     for (const { index } of whole.trimEnd().matchAll(/\n/gu)) expect(() => load(whole.slice(0, index + 1))).toThrow('complete');
+    // Only the count shows that the last table lacks a record.
+    expect(() => load(whole.replace(/,0\]\n$/u, ',1]\n'))).toThrow('complete');
     expect(() => load(`${whole}[`)).toThrow('complete');
     expect(() => load(whole + whole)).toThrow('one heading');
   });
