@@ -9,9 +9,14 @@ import { realMember } from '../fixtures/real-member.ts';
 test('a subcommand gets past a frozen member behind a lone address', async () => {
   const { server } = await realMember();
   let connections = 0;
+  const frozenClosed = Promise.withResolvers<unknown>();
   const balancer = createServer((near) => {
     onTestFinished(() => void near.destroy());
-    if (++connections === 1) near.on('error', () => undefined);
+    if (++connections === 1)
+      near
+        .on('error', () => undefined)
+        .on('close', frozenClosed.resolve)
+        .resume();
     else pipeline(near, connect(Number(new URL(server.urls[0]).port), '127.0.0.1'), near, () => undefined);
   });
   await once(balancer.listen(0, '127.0.0.1'), 'listening');
@@ -21,4 +26,6 @@ test('a subcommand gets past a frozen member behind a lone address', async () =>
   const connection = await connectTo(url, source);
   onTestFinished(() => connection.close());
   expect(await connection.serves()).toBe(true);
+  // An open connection would keep the subcommand from exiting.
+  await frozenClosed.promise;
 });
