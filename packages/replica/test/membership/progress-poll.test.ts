@@ -28,3 +28,22 @@ test.each([
   for (; nowMs < 500; nowMs += 100) expect(poll.answer(2, 1).lacksQuorum).toBeUndefined();
   for (; nowMs < 3000; nowMs += 100) expect(poll.answer(2, 1).lacksQuorum).toBe(lacks);
 });
+
+test.each([
+  [[2], true],
+  [[2, 3], undefined],
+])('a voter of five with links to %j says at once that it lacks a quorum: %s', (linked, lacks) => {
+  const poll = new ProgressPoll({
+    member: {
+      options: { self: 1, name: 'n1', graceMs: 1000 },
+      protocols: { core: { abilities: {} } },
+      role: { leader: 2 },
+      diskHealth: { isSlow: false },
+      now: () => 0,
+    },
+    roster: { config: { voters: [1, 2, 3, 4, 5] } },
+    apply: { applied: 0 },
+    links: { linkOf: (id: number) => (linked.includes(id) ? id : undefined) },
+  } as unknown as MembershipParts<never>);
+  expect(poll.answer(2, 1).lacksQuorum).toBe(lacks);
+});
