@@ -98,7 +98,8 @@ export async function installLocked(cwd, env) {
   }
 }
 
-function explainInstall(output) {
+/** Explains why pnpm could not install, with a remedy. */
+export function explainInstall(output) {
   if (!output.includes('OUTDATED_LOCKFILE')) return explainFetch(output);
   const pnpm = `pnpm@${pinnedVersion(readJson('package.json').packageManager)}`;
   return `a package.json changed without the lockfile. Run "npx ${pnpm} install" and commit pnpm-lock.yaml.`;

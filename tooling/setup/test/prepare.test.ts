@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { isInstalled } from '../prepare.mjs';
+import { explainInstall, isInstalled } from '../prepare.mjs';
 
 const tree = mkdtempSync(join(tmpdir(), 'quorate-tree-'));
 const notes = join(tree, 'node_modules', '.modules.yaml');
@@ -29,4 +29,11 @@ test('installs again if zeromq has lost the package that loads its library', () 
   expect(isInstalled(tree, 'now')).toBe(true);
   rmSync(join(tree, loader), { recursive: true });
   expect(isInstalled(tree, 'now')).toBe(false);
+});
+
+test.each([
+  ['ERR_PNPM_OUTDATED_LOCKFILE', /Run "npx pnpm@\d+\.\d+\.\d+ install"/u],
+  ['ENOSPC', /the disk is full/u],
+])('says what to do if the installation fails with %s', (output, remedy) => {
+  expect(explainInstall(output)).toMatch(remedy);
 });
