@@ -1,21 +1,10 @@
-import { cpuLimit } from '@quorate/playground/internal';
 import { expect, test } from 'vitest';
 import { agrees } from '../../src/report/studies/faults-real.ts';
-import type { RealFigures } from '../../src/report/result/fault-study.ts';
 import { faultCases, stepsOf } from '../../src/studies/faults/fault-cases.ts';
 import { realActions } from '../../src/studies/faults/real/real-run.ts';
 import { runFaultStudy } from '../fixtures/run-faults.ts';
 
 const faults = Object.entries(faultCases).filter(([, fault]) => stepsOf(fault, 5, 1000).every(([, name]) => name in realActions));
-
-/**
- * On a small machine a real write takes about as long as a throttled leader runs between two stops. If most writes need a second run, the
- * median is one period later than in virtual time, where code takes no time.
- */
-function readingsOf(fault: string, real: RealFigures): RealFigures[] {
-  if (fault !== 'throttled-leader' || real.medianMs === undefined) return [real];
-  return [real, { ...real, medianMs: real.medianMs - cpuLimit.stoppedMs - cpuLimit.runningMs }];
-}
 
 test.each(faults.map(([name]) => name))('virtual time predicts %s on TCP and ZeroMQ', { timeout: 600_000 }, async (fault) => {
   const { study, text } = await runFaultStudy(`--faults ${fault} --seeds 5 --real tcp,zeromq`);
@@ -26,7 +15,7 @@ test.each(faults.map(([name]) => name))('virtual time predicts %s on TCP and Zer
       const predicted = `${system}, ${members} members, predicted pauses ${runs.map(({ pauseMs }) => Math.round(pauseMs)).join(', ')}`;
       expect
         .soft(
-          real.filter((one) => !readingsOf(fault, one).some((reading) => agrees(runs, reading, 1000))),
+          real.filter((one) => !agrees(runs, one, 1000)),
           predicted,
         )
         .toEqual([]);

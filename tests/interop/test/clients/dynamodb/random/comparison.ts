@@ -6,8 +6,8 @@ import { type Call, tables } from './item-calls.ts';
 import { type Difference, knownDifferences } from './known-differences.ts';
 import type { Json } from './values.ts';
 
-/** How long a read that may be stale is repeated before its answer counts. Only a difference that nothing explains waits this long. */
-const staleMs = 10_000;
+/** How long a read that may be stale is repeated before its answer counts. */
+const staleMs = 200;
 
 /** Sends each call to the service and to dynalite, and collects the differences. */
 export class Comparison {
