@@ -56,7 +56,13 @@ const sound: Files = {
     },
   }),
   LICENSE: 'Apache-2.0\n',
-  'packages/low/package.json': manifest('low'),
+  // An installed library, and one for another platform. No registry has them.
+  'packages/low/package.json': manifest('low', { dependencies: { 'sample-library': '1.0.0' } }),
+  'node_modules/sample-library/package.json': JSON.stringify({
+    name: 'sample-library',
+    version: '1.0.0',
+    optionalDependencies: { 'sample-library-for-another-platform': '1.0.0' },
+  }),
   'packages/low/README.md': readme("import { two } from '@sample/low';\nif (two !== 2) throw new Error('not two');"),
   'packages/low/tsconfig.json': settings(),
   'packages/low/src/index.ts': "export { two } from './two.ts';\n",
@@ -81,10 +87,11 @@ async function problemsOf(changes: Files, check = checkRelease): Promise<readonl
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text);
   }
-  mkdirSync(join(root, 'node_modules'));
   symlinkSync(join(repository, 'node_modules', 'typescript'), join(root, 'node_modules', 'typescript'));
   mkdirSync(join(root, 'packages/high/node_modules/@sample'), { recursive: true });
   symlinkSync('../../../low', join(root, 'packages/high/node_modules/@sample/low'));
+  mkdirSync(join(root, 'packages/low/node_modules'));
+  symlinkSync('../../../node_modules/sample-library', join(root, 'packages/low/node_modules/sample-library'));
   const results = await check(root, join(directory, 'work'));
   return results.flatMap(({ title, problems }) => problems.map((problem) => `${title}: ${problem}`));
 }
@@ -135,6 +142,8 @@ describe('a release', { timeout: limitMs }, () => {
 
   test('of one package builds and checks only that package and its dependencies', async () => {
     const changes = {
+      // A public root is the bundle, which needs all packages.
+      'package.json': '{ "name": "sample", "version": "1.2.3" }',
       'apps/tool/package.json': manifest('tool'),
       'apps/tool/tsconfig.json': settings(),
       'apps/tool/src/index.ts': 'export const three: string = 3;\n',
