@@ -9,13 +9,13 @@ import { realMember } from '../fixtures/real-member.ts';
 test('a subcommand gets past a frozen member behind a lone address', async () => {
   const { server } = await realMember();
   let connections = 0;
-  const frozenClosed = Promise.withResolvers<unknown>();
+  let isFrozenClosed = false;
   const balancer = createServer((near) => {
     onTestFinished(() => void near.destroy());
     if (++connections === 1)
       near
         .on('error', () => undefined)
-        .on('close', frozenClosed.resolve)
+        .on('close', () => (isFrozenClosed = true))
         .resume();
     else pipeline(near, connect(Number(new URL(server.urls[0]).port), '127.0.0.1'), near, () => undefined);
   });
@@ -26,6 +26,6 @@ test('a subcommand gets past a frozen member behind a lone address', async () =>
   const connection = await connectTo(url, source);
   onTestFinished(() => connection.close());
   expect(await connection.serves()).toBe(true);
-  // An open connection would keep the subcommand from exiting.
-  await frozenClosed.promise;
+  // An open connection would keep the subcommand from exiting until its silent call fails, after 30 s.
+  await expect.poll(() => isFrozenClosed, { timeout: 20_000 }).toBe(true);
 });
