@@ -28,7 +28,7 @@ import { Intake } from './intake/intake.ts';
 import { Staging } from './intake/staging.ts';
 import { JournalWriter } from './journal-writer.ts';
 import { FirstCampaign } from './leadership/first-campaign.ts';
-import { SharedState } from './member.ts';
+import { SharedState } from './replica-context.ts';
 import { JoinRequests } from './membership/join-requests.ts';
 import { Membership } from './membership/membership.ts';
 import { PeerAdmission } from './peers/admission.ts';

@@ -2,7 +2,7 @@ import { DrainingLink } from './commands/draining-link.ts';
 import type { Components, Uses } from './components.ts';
 import type { NewFields } from './deploys/new-fields.ts';
 import type { UpgradeTrials } from './deploys/upgrade-trials.ts';
-import type { Member } from './member.ts';
+import type { ReplicaContext } from './replica-context.ts';
 import type { Membership } from './membership/membership.ts';
 import type { Links } from './peers/links.ts';
 import type { RemovedMembers } from './peers/removed-members.ts';
@@ -16,7 +16,7 @@ import type { TimeRecorder } from './time/time-recorder.ts';
 import type { VersionNegotiator } from './versions/version-negotiator.ts';
 
 interface ControlParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly pull: Uses<SnapshotPull<M>, 'expire'>;
   readonly throttle: Uses<LearnerThrottle<M>, 'proceed'>;
   readonly startup: Uses<Startup<M>, 'proceed'>;

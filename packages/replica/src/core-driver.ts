@@ -17,7 +17,7 @@ import type { TenureManager } from './commands/tenure-manager.ts';
 import type { Uses } from './components.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import { diverged, MemberStop } from './member-stop.ts';
-import type { Member } from './member.ts';
+import type { ReplicaContext } from './replica-context.ts';
 import type { Membership } from './membership/membership.ts';
 import { sendCoreMessages } from './peers/core-sends.ts';
 import type { Links } from './peers/links.ts';
@@ -28,7 +28,7 @@ import type { Snapshots } from './snapshots/snapshots.ts';
 import type { ClusterClock } from './time/cluster-clock.ts';
 
 interface DriverParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly writer: Uses<JournalWriter<M>, 'durable' | 'append' | 'restart' | 'configCommitted'>;
   readonly links: Uses<Links<M>, 'outbox' | 'watch' | 'linkOf' | 'endLater' | 'sendCore' | 'sendCoreLater' | 'flush'>;
   readonly apply: Uses<Apply<M>, 'commit' | 'release'>;
@@ -117,7 +117,7 @@ export class CoreDriver<M> {
     this.parts.throttle.admit(fetch.peer, fetch.maxBytes, (maxBytes, spent) => this.fetch(core, { ...fetch, maxBytes }, spent));
   }
 
-  private fetch(core: Member<M>['core'], wanted: Effects<M>['fetches'][number], spent: (bytes: number) => void): void {
+  private fetch(core: ReplicaContext<M>['core'], wanted: Effects<M>['fetches'][number], spent: (bytes: number) => void): void {
     const { member } = this.parts;
     const { fetch } = wanted;
     member.options.storage.journal.read(wanted.range, wanted.maxBytes, (entries) =>

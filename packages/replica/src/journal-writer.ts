@@ -4,7 +4,7 @@ import type { Uses } from './components.ts';
 import type { CheckedState } from './divergence/checked-state.ts';
 import { comparesStates } from './features/feature-table.ts';
 import type { IncarnationTracker } from './incarnations/incarnation-tracker.ts';
-import type { Member } from './member.ts';
+import type { ReplicaContext } from './replica-context.ts';
 import type { Era } from './eras/era.ts';
 import { coreHardState, storedChecks, wrapHardState } from './eras/stored-era.ts';
 
@@ -34,7 +34,7 @@ export class JournalWriter<M> {
   private deadlineMs = Number.POSITIVE_INFINITY;
   /** The era of the latest batch. It is ahead of the member's while the first batch of an era is written. */
   private era: Era | undefined;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly tracker: Uses<IncarnationTracker<M>, 'attachProgress' | 'finalBatch'>;
   private coreWrites = 0;
   /** The size of the entries in each of the core's writes in flight, oldest first. */
@@ -51,7 +51,7 @@ export class JournalWriter<M> {
   /** The write whose duration the meter has asked for, in the journal's numbering. */
   private timed: { readonly write: WriteNumber; readonly atMs: number } | undefined;
 
-  constructor(member: Member<M>, tracker: Uses<IncarnationTracker<M>, 'attachProgress' | 'finalBatch'>) {
+  constructor(member: ReplicaContext<M>, tracker: Uses<IncarnationTracker<M>, 'attachProgress' | 'finalBatch'>) {
     this.member = member;
     this.tracker = tracker;
   }

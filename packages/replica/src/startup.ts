@@ -30,7 +30,7 @@ import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import type { JoinRequests } from './membership/join-requests.ts';
 import { MemberStop } from './member-stop.ts';
-import type { Member } from './member.ts';
+import type { ReplicaContext } from './replica-context.ts';
 import type { DamageRepair } from './snapshots/damage-repair.ts';
 import { SnapshotRestore } from './snapshots/snapshot-restore.ts';
 import type { Snapshots } from './snapshots/snapshots.ts';
@@ -38,7 +38,7 @@ import { recoveredIn, storedEra } from './eras/stored-era.ts';
 
 /** The components of the member that `Startup` uses. */
 export interface StartupParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly admission: Uses<PeerAdmission<M>, 'begin' | 'hello'>;
   readonly features: Uses<Features<M>, 'withKnown'>;
   readonly owner: DataOwner<M>;

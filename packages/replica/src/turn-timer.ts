@@ -1,4 +1,4 @@
-import type { Member } from './member.ts';
+import type { ReplicaContext } from './replica-context.ts';
 
 /** If the timer fires later than this, a warning is logged, because the event loop was blocked or the process was paused. */
 const lateMs = 100;
@@ -12,14 +12,14 @@ const severeMs = 1000;
  * arrived are handled before any timeout.
  */
 export class TurnTimer<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private atMs = Number.POSITIVE_INFINITY;
   private armed: { cancel(): void } | undefined;
   private quietUntilMs = Number.NEGATIVE_INFINITY;
   private unlogged = 0;
   private worstUnloggedMs = 0;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -14,7 +14,7 @@ import type { Intake } from './intake/intake.ts';
 import type { JournalWriter } from './journal-writer.ts';
 import type { Links } from './peers/links.ts';
 import { MemberStop } from './member-stop.ts';
-import type { Member } from './member.ts';
+import type { ReplicaContext } from './replica-context.ts';
 import type { Proposals } from './commands/proposals.ts';
 import type { Reads } from './reads/reads.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -27,7 +27,7 @@ import type { Claim } from './user-code/time-budget.ts';
 
 /** The components of the member that `Turn` drives. */
 interface TurnParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly components: Components;
   readonly control: ControlPlane<M>;
   readonly driver: CoreDriver<M>;

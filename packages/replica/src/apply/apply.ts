@@ -11,7 +11,7 @@ import { Interpreter } from './interpreter.ts';
 import type { Verdict } from './interpreter.ts';
 import { activationText, compactedEntry, damagedEntry, logMalformed, newerEntry, newerVersion } from './entry-problems.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { RestoredState } from '../snapshots/snapshot-format.ts';
 import { type Repeat, replyToRepeat } from './repeated-commands.ts';
 import { invalidReply, unconfirmed } from './reply-problems.ts';
@@ -65,7 +65,7 @@ export class Apply<M> {
   /** The index of the newest snapshot that is to replace the state. */
   private awaitedIndex: Index = 0;
   private stopIndex: Index = Number.POSITIVE_INFINITY;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly waiters: Waiters;
   private readonly events: ApplyEvents;
   private readonly fetcher: EntryFetcher<M>;
@@ -96,7 +96,7 @@ export class Apply<M> {
   /** Incremented with each restored snapshot, so that entries requested before the restore are discarded. */
   private generation = 0;
 
-  constructor(member: Member<M>, waiters: Waiters, events: ApplyEvents) {
+  constructor(member: ReplicaContext<M>, waiters: Waiters, events: ApplyEvents) {
     this.member = member;
     this.waiters = waiters;
     this.events = events;

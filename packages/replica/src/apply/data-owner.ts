@@ -3,7 +3,7 @@ import type { EntryBatch, MachineName, Recovered } from '@quorate/interface';
 import { EnvelopeReader, envelopeKinds, timePosition } from './envelope.ts';
 import { readsDataOf } from '../deploys/application.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 
 /** The size of each journal read while searching for the first commands. */
 const readBytes = 256 * 1024;
@@ -14,12 +14,12 @@ const readBytes = 256 * 1024;
  * another state machine. Otherwise the owner is recorded once the content has been applied.
  */
 export class DataOwner<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly reader = new EnvelopeReader();
   /** True if the snapshot or the commands prove that the data belongs to this state machine. */
   private isOwnerProven = false;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -1,6 +1,6 @@
 import { isFailure, lastOf, payloadBytes } from '@quorate/interface';
 import type { EntryBatch, Failure, Index } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { readableRange } from '../eras/era.ts';
 
 /** The size of each journal read, in bytes of payload. */
@@ -27,10 +27,10 @@ interface Read {
 
 /** Reads committed entries from the journal for apply, and reads ahead while the current ones are being applied. */
 export class EntryFetcher<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private ahead: Read | undefined;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

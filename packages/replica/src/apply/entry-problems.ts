@@ -1,12 +1,12 @@
 import { failure, lostDataAdvice } from '@quorate/interface';
 import type { Index, StateMachine } from '@quorate/interface';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { upgradeAdvice } from './machine-problems.ts';
 
 const malformedAdvice = 'An earlier release wrote such entries when a command was not a Uint8Array. No action is needed.';
 
-export function logMalformed<M>(member: Member<M>, count: number, before: Index): void {
+export function logMalformed<M>(member: ReplicaContext<M>, count: number, before: Index): void {
   member.counters.voided += count;
   const what = count === 1 ? 'an entry that is not a valid command was' : `${count} entries that are not valid commands were`;
   member.log('error', `E_ENVELOPE: ${what} skipped before entry ${before}, as on every other member. ${malformedAdvice}`);

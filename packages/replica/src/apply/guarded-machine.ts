@@ -14,7 +14,7 @@ import type {
   Tenure,
 } from '@quorate/interface';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 
 /**
  * Calls the user's state machine and contains its errors. A failed read or `prepare` fails only that request, and a failed
@@ -23,14 +23,14 @@ import type { Member } from '../member.ts';
 export class GuardedMachine<M> {
   /** What the state machine's engine has reported. It is the cause of any exception that follows. */
   engineFailure: Failure | undefined;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly machine: StateMachine;
   /** The methods for which a failed request has already been logged. */
   private readonly loggedMethods = new Set<string>();
   private isTidyDisabled = false;
   private isMemoryUseDisabled = false;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
     this.machine = member.options.stateMachine;
   }

@@ -1,6 +1,6 @@
 import { checkCallback } from '@quorate/interface/internal';
 import type { ConsensusError, Index, Stamp } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { EventListener, GapListener } from '../replica.ts';
 
 /** A listener with its handler of gaps. */
@@ -22,7 +22,7 @@ export class Listeners<M> {
   readonly ofEvents: Set<Subscriber> = new Set();
   /** True if commands were applied to a wrong state, and the subscribers have not been told of that gap. */
   hasWithheld = false;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   /** The listeners of the current command. Those before `next` have been told. */
   private due: readonly EventListener[] = [];
   private next = 0;
@@ -33,7 +33,7 @@ export class Listeners<M> {
   /** The gap of a subscriber that has no `onGap`. */
   private unhandled: ConsensusError | undefined;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -1,5 +1,5 @@
 import type { ConsensusError } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { AppliedCommand } from './command-id-table.ts';
 import type { Interpreter } from './interpreter.ts';
 import type { SessionCheck } from './session-table.ts';
@@ -7,7 +7,7 @@ import type { SessionCheck } from './session-table.ts';
 /** Why a command with a session or an id is not applied. */
 export type Repeat = 'id-used' | Exclude<SessionCheck, 'fresh'>;
 
-type Reporter = Pick<Member<unknown>, 'error'>;
+type Reporter = Pick<ReplicaContext<unknown>, 'error'>;
 
 /** Returns the stored reply to the interpreter's current command, or the error in its place. */
 export function replyToRepeat(

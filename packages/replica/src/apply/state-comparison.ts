@@ -1,7 +1,7 @@
 import type { MemberId, StateHash } from '@quorate/interface';
 import { differenceAdvice } from '../divergence/difference.ts';
 import type { PeerLinks } from '../peers/links.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 
 /** The maximum number of comparisons that wait for hashes. A member that lags further behind is left out. */
@@ -16,7 +16,7 @@ type Round = Map<MemberId, number>;
  * that differ from the majority.
  */
 export class StateComparison<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly links: PeerLinks;
   private readonly rounds = new Map<number, Round>();
   /** The newest result for each member. */
@@ -25,7 +25,7 @@ export class StateComparison<M> {
   private reportedOrdinal = 0;
 
   /** `onHashes` gets the newest round with this member's hash, unless `compareStates` judges the states by a hash of its own. */
-  constructor(parts: { member: Member<M>; links: PeerLinks }, onHashes: StateComparison<M>['onHashes']) {
+  constructor(parts: { member: ReplicaContext<M>; links: PeerLinks }, onHashes: StateComparison<M>['onHashes']) {
     this.onHashes = onHashes;
     this.member = parts.member;
     this.links = parts.links;

@@ -2,7 +2,7 @@ import { ConsensusError, isFailure } from '@quorate/interface';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Membership } from '../membership/membership.ts';
 import { barrierRequest } from '../reads/reads.ts';
 import type { Reads } from '../reads/reads.ts';
@@ -10,7 +10,7 @@ import type { Snapshots } from '../snapshots/snapshots.ts';
 import type { CapturedState, CaptureDone } from './captured-state.ts';
 
 interface CaptureParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: AppliedState;
   readonly reads: Uses<Reads<M>, 'query'>;
   readonly snapshots: Uses<Snapshots<M>, 'checkpoints'>;

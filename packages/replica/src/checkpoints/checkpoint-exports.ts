@@ -1,7 +1,7 @@
 import { isFailure } from '@quorate/interface';
 import type { CheckpointExport, ConsensusError, Index, MemberId } from '@quorate/interface';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { CheckpointPin } from './checkpoint-pin.ts';
 import type { Engine } from './engine.ts';
 import type { ChunkRequest } from './export-cursor.ts';
@@ -22,14 +22,14 @@ export class CheckpointExports<M> {
   pin: CheckpointPin<M> | undefined;
   /** True from the call of `export` until its result is handled. */
   isOpening = false;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly engine: Engine<M>;
   private readonly requests = new Map<MemberId, ChunkRequest>();
   private backups: BackupRequest[] = [];
   /** An export that is open, and has not become `pin` yet. */
   private opened: CheckpointExport | undefined;
 
-  constructor(member: Member<M>, engine: Engine<M>) {
+  constructor(member: ReplicaContext<M>, engine: Engine<M>) {
     this.member = member;
     this.engine = engine;
   }

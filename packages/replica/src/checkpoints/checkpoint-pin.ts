@@ -1,7 +1,7 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { CheckpointExport, MemberId } from '@quorate/interface';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { keepServedMs } from '../snapshots/snapshot-schedule.ts';
 import { ExportCursor } from './export-cursor.ts';
 import type { ChunkRequest } from './export-cursor.ts';
@@ -24,12 +24,12 @@ interface Download {
 /** An exported checkpoint, and the peers and backups that read it. */
 export class CheckpointPin<M> {
   readonly checkpoint: StoredCheckpoint;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly exported: CheckpointExport;
   private readonly downloads = new Map<MemberId, Download>();
   private readonly backups = new Set<GuardedReader>();
 
-  constructor(member: Member<M>, checkpoint: StoredCheckpoint, exported: CheckpointExport) {
+  constructor(member: ReplicaContext<M>, checkpoint: StoredCheckpoint, exported: CheckpointExport) {
     this.member = member;
     this.checkpoint = checkpoint;
     this.exported = exported;

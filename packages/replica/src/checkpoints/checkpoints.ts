@@ -3,7 +3,7 @@ import type { Checkpoint, DurableState, Failure, Index, SnapshotMeta } from '@qu
 import { checkpointPrefix, firstScrubDelayMs } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import { EngineWatch } from '../disk-health/engine-watch.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { EngineStatus } from '../replica-status.ts';
 import { replicaStateOf } from '../snapshots/replica-state-of.ts';
@@ -59,7 +59,7 @@ export class Checkpoints<M> {
   private restoreLimit = 2;
   /** Until this time a peer is taken to need the entries after the marked checkpoint. */
   private logNeededUntilMs = 0;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly apply: Readonly<Apply<M>>;
   private readonly marking: Marking;
   private isScrubbing = false;
@@ -69,7 +69,7 @@ export class Checkpoints<M> {
   private begun = { index: 0, ordinal: 0 };
   private dueAtMs = Number.POSITIVE_INFINITY;
 
-  constructor(member: Member<M>, apply: Readonly<Apply<M>>, marking: Marking, durable: DurableState) {
+  constructor(member: ReplicaContext<M>, apply: Readonly<Apply<M>>, marking: Marking, durable: DurableState) {
     this.member = member;
     this.apply = apply;
     this.marking = marking;

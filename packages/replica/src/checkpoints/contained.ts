@@ -1,9 +1,9 @@
 import type { Failure } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 
 /** Calls a method of a state machine's engine. `done` runs once, and gets what the method throws as a failure. */
 export function contained<T, M>(
-  member: Member<M>,
+  member: ReplicaContext<M>,
   method: string,
   run: (finish: (result: T) => void) => unknown,
   done: (result: T | Failure) => void,

@@ -1,7 +1,7 @@
 import { invariant, isFailure } from '@quorate/interface';
 import type { DurableState, Failure } from '@quorate/interface';
 import type { EngineWatch } from '../disk-health/engine-watch.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { MemberStop } from '../member-stop.ts';
 import { contained } from './contained.ts';
 import { engineKey } from './engine-start.ts';
@@ -13,11 +13,11 @@ export class Engine<M> {
   readonly durable: DurableState;
   isOpen = false;
   isBusy = false;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly watch: EngineWatch<M>;
   private waiting: (() => void)[] = [];
 
-  constructor(member: Member<M>, durable: DurableState, watch: EngineWatch<M>) {
+  constructor(member: ReplicaContext<M>, durable: DurableState, watch: EngineWatch<M>) {
     this.watch = watch;
     this.member = member;
     this.durable = durable;

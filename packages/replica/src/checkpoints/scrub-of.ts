@@ -1,11 +1,11 @@
 import type { DurableState, Failure, ScrubStep } from '@quorate/interface';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { contained } from './contained.ts';
 import { EngineScrub } from './engine-scrub.ts';
 
 /** Returns the scrub of a member's engine, which has not begun, or undefined if there is none. */
-export function scrubOf<M>(member: Member<M>, durable: DurableState): EngineScrub | undefined {
+export function scrubOf<M>(member: ReplicaContext<M>, durable: DurableState): EngineScrub | undefined {
   const { host, scrubIntervalMs: intervalMs, repairs } = member.options;
   if (durable.scrub === undefined || intervalMs === 0) return undefined;
   const rank = (): number => member.diskHealth.replaceRank();

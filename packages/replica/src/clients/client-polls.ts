@@ -1,7 +1,7 @@
 import { ConsensusError, isBytes } from '@quorate/interface';
 import type { Answers } from './client-answers.ts';
 import type { GuardedLink } from './guarded-link.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { PollHandler } from '../replica-hooks.ts';
 
 const rewritten = new ConsensusError(
@@ -20,10 +20,10 @@ interface PollingClient {
 /** Authorizes the long polls of native clients, passes them to their handler, and bounds the memory that they take. */
 export class ClientPolls<M> {
   readonly handler: PollHandler;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private pending = 0;
 
-  constructor(member: Member<M>, handler: PollHandler) {
+  constructor(member: ReplicaContext<M>, handler: PollHandler) {
     this.member = member;
     this.handler = handler;
   }

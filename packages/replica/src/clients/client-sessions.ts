@@ -5,7 +5,7 @@ import { decodeSessionId } from '../apply/session-id.ts';
 import type { Uses } from '../components.ts';
 import { refusedSession } from './guarded-link.ts';
 import type { GuardedLink } from './guarded-link.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Proposals } from '../commands/proposals.ts';
 
 const foreignSession = new ConsensusError('E_SESSION_EXPIRED', 'this client has no such session. Open a new one.', 'not-applied');
@@ -16,11 +16,11 @@ const catchingUp = new ConsensusError('E_NOT_READY', 'this member has not applie
  * session ids are easy to guess, and a repeated command is answered with the stored reply.
  */
 export class ClientSessions<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly apply: AppliedState;
   private readonly proposals: Uses<Proposals<M>, 'submit'>;
 
-  constructor(parts: { member: Member<M>; apply: AppliedState; proposals: Uses<Proposals<M>, 'submit'> }) {
+  constructor(parts: { member: ReplicaContext<M>; apply: AppliedState; proposals: Uses<Proposals<M>, 'submit'> }) {
     this.member = parts.member;
     this.apply = parts.apply;
     this.proposals = parts.proposals;

@@ -1,4 +1,4 @@
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { ClientLink } from './client-answers.ts';
 
 /** A frame of requests with consecutive numbers. */
@@ -17,7 +17,7 @@ type Serve<Message> = (message: Message, raw: Uint8Array, untilMs: number | unde
 
 /** Serves the requests of one client as the time budget allows, because its `clientGuard` runs for each. */
 export class GuardedRequests<Message extends Requests> {
-  private readonly member: Pick<Member<unknown>, 'now' | 'callbacks'>;
+  private readonly member: Pick<ReplicaContext<unknown>, 'now' | 'callbacks'>;
   private readonly link: ClientLink;
   private readonly serve: Serve<Message>;
   private waitingBytes = 0;

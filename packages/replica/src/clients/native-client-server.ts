@@ -24,7 +24,7 @@ import { ClientSessions } from './client-sessions.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { fitsFrame } from './fits-frame.ts';
 import { GuardedLink, refusedSession } from './guarded-link.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Reads } from '../reads/reads.ts';
 import type { LinkStatus } from '../replica-status.ts';
@@ -70,7 +70,7 @@ interface Client {
 export class NativeClientServer<M> {
   /** Undefined unless the member serves long polls. */
   private polls: ClientPolls<M> | undefined;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly transport: Transport;
   private readonly admission: Uses<PeerAdmission<M>, 'hello' | 'admit'>;
   private readonly proposals: Uses<Proposals<M>, 'refusals' | 'submit'>;
@@ -89,7 +89,7 @@ export class NativeClientServer<M> {
   constructor(
     transport: Transport,
     parts: {
-      member: Member<M>;
+      member: ReplicaContext<M>;
       admission: Uses<PeerAdmission<M>, 'hello' | 'admit'>;
       apply: AppliedState;
       commands: Uses<CallerCommands<M>, 'submit'>;

@@ -1,7 +1,7 @@
 import { at } from '@quorate/interface';
 import type { MemberId } from '@quorate/interface';
 import type { EnvelopeReader } from '../apply/envelope.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { waiterFlags, type Waiters } from './waiters.ts';
 
 export type Call = Pick<EnvelopeReader, 'origin' | 'incarnation' | 'sequence'>;
@@ -13,13 +13,13 @@ const defaultTimeoutMs = 1000;
  * that call. The follower waits until those calls have returned too, and then begins again with the oldest.
  */
 export class CallOrder<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   /** On the leader: the newest call that was put off, for each follower that has not gone back yet. */
   private readonly newest = new Map<MemberId, Call>();
   /** On a follower: the end of the wait for its calls in flight, which a datagram transport may have lost. */
   private waitsUntilMs = 0;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -6,14 +6,14 @@ import type { CommandId } from '../apply/envelope.ts';
 import { storedReply, usedIdError } from '../apply/repeated-commands.ts';
 import { fingerprintOf, hasChecksum } from '../apply/same-command.ts';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { ExecuteOptions } from '../replica-facade.ts';
 import type { Done } from '../replica.ts';
 import type { Proposals } from './proposals.ts';
 import type { TenureManager } from './tenure-manager.ts';
 
 interface CallerParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: AppliedState;
   readonly proposals: Uses<Proposals<M>, 'submit' | 'refusals'>;
   readonly tenures: Readonly<TenureManager<M>>;

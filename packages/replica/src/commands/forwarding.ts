@@ -11,7 +11,7 @@ import type {
 import { causeLine } from '@quorate/interface/internal';
 import { EnvelopeReader, isLeaderOnly } from '../apply/envelope.ts';
 import type { PeerLinks } from '../peers/links.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { sequenceAt } from './run-builder.ts';
 import type { BatchSequences } from './run-builder.ts';
 
@@ -50,7 +50,7 @@ const characterBytes = 3;
  * did not append.
  */
 export class Forwarding<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly links: PeerLinks;
   private reader = new EnvelopeReader();
   private dispatched: ForwardedBatch[] = [];
@@ -60,7 +60,7 @@ export class Forwarding<M> {
   /** The links whose peers are shutting down, and have refused all further batches. */
   private readonly refusing = new Set<LinkId>();
 
-  constructor(member: Member<M>, links: PeerLinks) {
+  constructor(member: ReplicaContext<M>, links: PeerLinks) {
     this.member = member;
     this.links = links;
   }

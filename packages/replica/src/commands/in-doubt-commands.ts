@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import type { LinkId } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { waiterFlags, waiterStates } from './waiters.ts';
 import type { Waiters } from './waiters.ts';
 
@@ -10,7 +10,7 @@ import type { Waiters } from './waiters.ts';
  * once the log has moved past it.
  */
 export class InDoubtCommands<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly waiters: Waiters;
   private open = false;
   /**
@@ -24,7 +24,7 @@ export class InDoubtCommands<M> {
   /** The link to a former leader whose refusals may still be in transit, and the time until which to wait for them. */
   private awaited: { readonly link: LinkId; readonly untilMs: number } | undefined;
 
-  constructor(member: Member<M>, waiters: Waiters) {
+  constructor(member: ReplicaContext<M>, waiters: Waiters) {
     this.member = member;
     this.waiters = waiters;
   }

@@ -1,7 +1,7 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { MemberId, PrepareFailed } from '@quorate/interface';
 import { envelopeKinds, hasId, type EnvelopeReader } from '../apply/envelope.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { PeerLinks } from '../peers/links.ts';
 
 /** No batch has this token, so a `PrepareFailed` with it names a call instead. Members of earlier releases ignore it. */
@@ -26,13 +26,13 @@ export const longCallText: string =
  * runs again, so a successor that is elected before then may still run the call.
  */
 export class LongCalls<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly links: Pick<PeerLinks, 'peers' | 'linkOf' | 'sendRuntime'>;
   private suspect: { readonly key: string; readonly untilMs: number } | undefined;
   /** How often each member has lost its role just after a call. */
   private readonly known = new Map<string, { readonly untilMs: number; readonly losses: Map<MemberId, number> }>();
 
-  constructor(member: Member<M>, links: LongCalls<M>['links']) {
+  constructor(member: ReplicaContext<M>, links: LongCalls<M>['links']) {
     this.member = member;
     this.links = links;
   }

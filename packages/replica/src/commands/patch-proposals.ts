@@ -4,7 +4,7 @@ import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds, EnvelopeReader, hasId } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';
 import { applicationOf, type Patches, type Shape } from '../deploys/application.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import { tooLate } from '../intake/backlog.ts';
 import { type Call, CallOrder } from './call-order.ts';
@@ -12,7 +12,7 @@ import { LongCalls, longCallText } from './long-calls.ts';
 import { prepareCommand, wrongLeader, type PrepareParts } from './prepare-command.ts';
 
 export type PatchParts<M> = PrepareParts<M> & {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: Uses<Apply<M>, 'sessions' | 'commandIds' | 'tenure'>;
   readonly links: PeerLinks;
 };

@@ -1,11 +1,11 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import type { AppliedState } from '../apply/applied-state.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
 
 export interface PrepareParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: AppliedState;
   readonly disk: DiskGuard<M>;
 }
@@ -33,7 +33,7 @@ export function prepareCommand<M>(
 }
 
 /** Refuses a command that the leader would have to prepare on a wrong state. */
-export function wrongLeader<M>(member: Member<M>): ConsensusError {
+export function wrongLeader<M>(member: ReplicaContext<M>): ConsensusError {
   return member.error('E_STATE_MACHINE', `The leader reports: ${member.wrongState}`, 'not-applied');
 }
 

@@ -10,7 +10,7 @@ import type { Links } from '../peers/links.ts';
 import type { InDoubtCommands } from './in-doubt-commands.ts';
 import type { Forwarding } from './forwarding.ts';
 import { LoadLimit } from './load-limit.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { DiskGuard } from '../snapshots/disk-guard.ts';
 import { commandOverheadBytes } from '../sharing/replica-share.ts';
 import { keepsCode } from './prepare-command.ts';
@@ -19,7 +19,7 @@ import type { Waiters } from './waiters.ts';
 
 /** The components of the member that `Refusals` uses. */
 export interface RefusalParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: AppliedState;
   readonly forwarding: Uses<
     Forwarding<M>,

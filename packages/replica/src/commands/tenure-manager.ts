@@ -4,7 +4,7 @@ import type { AppliedState } from '../apply/applied-state.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { tenureBody } from '../apply/fencing-tokens.ts';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { CancelSignal } from '../abort-listeners.ts';
 import type { TenureListener } from '../replica-hooks.ts';
 import type { Done } from '../replica.ts';
@@ -36,7 +36,7 @@ interface RunningTenure {
  * only one acceptor had accepted.
  */
 export class TenureManager<M> implements ReplySink {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly apply: AppliedState;
   private readonly proposals: Uses<Proposals<M>, 'submit'>;
   private readonly listeners = new Set<TenureListener>();
@@ -50,7 +50,7 @@ export class TenureManager<M> implements ReplySink {
   private retry: { cancel(): void } | undefined;
   private running: RunningTenure | undefined;
 
-  constructor(member: Member<M>, apply: AppliedState, proposals: Uses<Proposals<M>, 'submit'>) {
+  constructor(member: ReplicaContext<M>, apply: AppliedState, proposals: Uses<Proposals<M>, 'submit'>) {
     this.member = member;
     this.apply = apply;
     this.proposals = proposals;

@@ -2,14 +2,14 @@ import type { Index, Stamp } from '@quorate/interface';
 import { scaledWaitMs, textOf } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { Reads } from '../reads/reads.ts';
 import { isFinalSnapshot, type Snapshots } from '../snapshots/snapshots.ts';
 import type { Application } from './application.ts';
 
 export interface DeploySnapshotParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'changedAt' | 'paused' | 'hold'>;
   readonly links: PeerLinks;
   readonly reads: Uses<Reads<M>, 'confirm'>;

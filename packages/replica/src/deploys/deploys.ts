@@ -4,7 +4,7 @@ import type { Uses } from '../components.ts';
 import { comparesStates } from '../features/feature-table.ts';
 import type { Features } from '../features/features.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { commandIdDiskMark } from '../old-data/disk-mark.ts';
 import type { ClusterClock } from '../time/cluster-clock.ts';
 import { applicationOf } from './application.ts';
@@ -15,7 +15,7 @@ import { type TrialParts, UpgradeTrials } from './upgrade-trials.ts';
 type DeployParts<M> = DeploySnapshotParts<M> &
   NewFieldParts<M> &
   TrialParts<M> & {
-    readonly member: Member<M>;
+    readonly member: ReplicaContext<M>;
     readonly apply: Uses<Apply<M>, 'commandIds' | 'clusterMs'>;
     readonly clock: ClusterClock;
     readonly versionWait: () => string;

@@ -7,12 +7,12 @@ import type { Submission } from '../commands/submission.ts';
 import type { Uses } from '../components.ts';
 import type { PeerFeatures } from '../features/features.ts';
 import type { Staging } from '../intake/staging.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
 import type { Application } from './application.ts';
 
 export interface NewFieldParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'tenure' | 'isBeforeFirstCommand'>;
   readonly proposals: Uses<Proposals<M>, 'submit'>;
   readonly patches: Uses<PatchProposals<M>, 'holdsCommands'> | undefined;

@@ -1,5 +1,5 @@
 import { type Epoch, sameEpoch } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 
 /** A step that blocks for this share of an election timeout may start an election. */
 const longShare = 0.75;
@@ -15,14 +15,14 @@ export const tooSlow = 'upgrade is too slow';
  * process ends, which a deploy brings about.
  */
 export class SlowTrials<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   /** The latest long step, until the next trial begins. */
   private suspect: { readonly epoch: Epoch | undefined; hasLostLink: boolean } | undefined;
   private version = 0;
   private longestMs = 0;
   private interruptions = 0;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -2,7 +2,7 @@ import type { Index, MemberId, RoleChange, RuntimeMessage } from '@quorate/inter
 import type { Apply } from '../apply/apply.ts';
 import type { Uses } from '../components.ts';
 import type { PeerFeatures } from '../features/features.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
@@ -11,7 +11,7 @@ import { SlowTrials, tooSlow } from './slow-trials.ts';
 import { decodeHashes, encodeHashes, TrialResults } from './trial-results.ts';
 
 export interface TrialParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'changedAt' | 'isBeforeFirstCommand'> & Pick<Apply<M>, 'isCopied'>;
   readonly features: PeerFeatures;
   readonly links: PeerLinks;

@@ -1,7 +1,7 @@
 import type { Failure, MemberId } from '@quorate/interface';
 import { hasFixedLeader, hasQuorum } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { isChanging } from '../membership/steps.ts';
 
 /** A disk has stalled once a write has stayed pending for this many checks, which are an election timeout apart. */
@@ -59,7 +59,7 @@ export class DiskHealth<M> {
   slowUntilMs: number = Number.NEGATIVE_INFINITY;
   /** The time from which a wait for the thread pool is logged again. The directory's replica keeps it too. */
   queueWarningAtMs: number = Number.NEGATIVE_INFINITY;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly peers: DiskPeers;
   /** What has stalled in this member, and the text that says so. */
   private readonly causes = new Map<object, string>();
@@ -75,7 +75,7 @@ export class DiskHealth<M> {
   private journalTarget: Target = this;
   private engineTarget: Target = this;
 
-  constructor(member: Member<M>, peers: DiskPeers) {
+  constructor(member: ReplicaContext<M>, peers: DiskPeers) {
     this.member = member;
     this.peers = peers;
     this.checkMs = Math.max(minCheckMs, member.protocols.core.electionTimeoutMs ?? 1000);

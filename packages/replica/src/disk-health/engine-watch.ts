@@ -1,6 +1,6 @@
 import type { DurableState } from '@quorate/interface';
 import { type PoolProbe, poolProbeKey } from '@quorate/interface/internal';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { EngineStatus } from '../replica-status.ts';
 import { checksUntilHang, checksUntilStall } from './disk-health.ts';
 
@@ -22,7 +22,7 @@ interface Wait {
  * matter: what counts is that commands wait for an engine that makes no progress.
  */
 export class EngineWatch<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly durable: DurableState;
   private readonly disk: { readonly isFull: boolean };
   private readonly waits = new Map<'call' | 'pressure' | 'preload', Wait>();
@@ -32,7 +32,7 @@ export class EngineWatch<M> {
   /** Commands may wait twice as long as the last checkpoint took, because some engines write their whole state each time. */
   private holdChecks = checksUntilStall;
 
-  constructor(member: Member<M>, durable: DurableState, disk: { readonly isFull: boolean }) {
+  constructor(member: ReplicaContext<M>, durable: DurableState, disk: { readonly isFull: boolean }) {
     this.member = member;
     this.durable = durable;
     this.disk = disk;

@@ -3,12 +3,12 @@ import type { Apply } from '../apply/apply.ts';
 import type { Uses } from '../components.ts';
 import type { Intake } from '../intake/intake.ts';
 import type { JournalWriter } from '../journal-writer.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { ReplicaShare } from '../sharing/replica-share.ts';
 import { checksUntilStall } from './disk-health.ts';
 
 interface WatchParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly writer: Uses<JournalWriter<M>, 'unwrittenBytes' | 'isWriting'>;
   readonly tracker: { readonly writing: boolean };
   readonly admission: { readonly unsavedDisks: number };

@@ -1,5 +1,5 @@
 import type { MemberId, StateCheck } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
 
@@ -8,12 +8,12 @@ export const differenceAdvice =
 
 /** Remembers and reports the last comparison that found different states. */
 export class Difference<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private index = 0;
   /** The compared members, grouped by their hashes. */
   private found: readonly (readonly MemberId[])[] = [];
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -5,14 +5,14 @@ import type { Uses } from '../components.ts';
 import type { DeploySnapshots } from '../deploys/deploy-snapshots.ts';
 import type { Features } from '../features/features.ts';
 import type { JournalWriter } from '../journal-writer.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Links } from '../peers/links.ts';
 import type { CatchUp } from '../reads/catch-up.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
 
 /** The components of the member that the comparison and the repair of states use. */
 export interface DivergenceParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: Readonly<Apply<M>>;
   readonly features: Uses<Features<M>, 'has' | 'entryObstacle'>;
   readonly writer: Uses<JournalWriter<M>, 'checked' | 'storeChecked'>;

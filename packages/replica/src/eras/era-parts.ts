@@ -5,7 +5,7 @@ import type { Staging } from '../intake/staging.ts';
 import type { Uses } from '../components.ts';
 import type { CoreDriver } from '../core-driver.ts';
 import type { JournalWriter } from '../journal-writer.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { Links, PeerLinks } from '../peers/links.ts';
 import type { Reads } from '../reads/reads.ts';
@@ -19,7 +19,7 @@ export interface EraParts<M> {
   readonly proposals: Uses<Proposals<M>, 'endEra'>;
   readonly staging: Uses<Staging<M>, 'proposeOwn'>;
   readonly writer: Uses<JournalWriter<M>, 'enter' | 'appendOwn'>;
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly membership: Uses<Membership<M>, 'dropUnapplied'>;
   readonly links: PeerLinks & Uses<Links<M>, 'causes' | 'attachAll' | 'eraOf'>;
   readonly reads: Uses<Reads<M>, 'confirm' | 'repeatAll'>;

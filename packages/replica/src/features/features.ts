@@ -1,6 +1,6 @@
 import type { Hello, Identity, MemberFeatures, MemberId, MemberInfo } from '@quorate/interface';
 import { commandTypesOf, hasCommandType } from '../deploys/command-types.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
 import { allFeatures, type Feature, featureSet, type FeatureState, featureTable, hasFeature } from './feature-table.ts';
@@ -10,7 +10,7 @@ import { announces, featuresIn } from './hello-features.ts';
 const maxRecordedTypesLength = 512;
 
 interface FeatureParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: FeatureState;
 }
 

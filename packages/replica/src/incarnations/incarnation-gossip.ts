@@ -6,7 +6,7 @@ import { compareHistories } from './compare-incarnations.ts';
 import { isPlausible } from './incarnation-handshake.ts';
 import type { IncarnationTracker } from './incarnation-tracker.ts';
 import { staleDataText } from './error-texts.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 
 /**
  * The minimum interval between gossip messages. A copy of a data directory that was made within this time before its member
@@ -19,7 +19,7 @@ const intervalMs = 1000;
  * journals are durable, and the other members need that knowledge if the leader fails.
  */
 export class IncarnationGossip<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly admission: Uses<PeerAdmission<M>, 'config'>;
   private readonly tracker: Readonly<IncarnationTracker<M>>;
   private readonly broadcast: (message: RuntimeMessage) => void;
@@ -32,7 +32,7 @@ export class IncarnationGossip<M> {
       member,
       admission,
       tracker,
-    }: { member: Member<M>; admission: Uses<PeerAdmission<M>, 'config'>; tracker: Readonly<IncarnationTracker<M>> },
+    }: { member: ReplicaContext<M>; admission: Uses<PeerAdmission<M>, 'config'>; tracker: Readonly<IncarnationTracker<M>> },
     broadcast: (message: RuntimeMessage) => void,
   ) {
     this.member = member;

@@ -6,7 +6,7 @@ import { judge } from './compare-incarnations.ts';
 import type { IncarnationTracker } from './incarnation-tracker.ts';
 import { staleDataText, historySplitText, divergedPeerText, stalePeerText } from './error-texts.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 
 /** The state of a link whose handshake is in progress. The cores do not know of the link yet. */
 interface PendingHandshake {
@@ -47,7 +47,7 @@ export interface HandshakeLinks {
 export class IncarnationHandshake<M> {
   /** True once all peers have reported or `graceMs` has passed. Only then does the member take part. */
   staleCheckDone = false;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly admission: Uses<PeerAdmission<M>, 'config' | 'keepsLives'>;
   private readonly tracker: Readonly<IncarnationTracker<M>>;
   private readonly links: HandshakeLinks;
@@ -57,7 +57,7 @@ export class IncarnationHandshake<M> {
 
   constructor(
     parts: {
-      member: Member<M>;
+      member: ReplicaContext<M>;
       admission: Uses<PeerAdmission<M>, 'config' | 'keepsLives'>;
       tracker: Readonly<IncarnationTracker<M>>;
     },

@@ -13,7 +13,7 @@ import type {
 } from '@quorate/interface';
 import { compareHistories, missingIncarnations } from './compare-incarnations.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { missingIncarnationText } from './error-texts.ts';
 
 /**
@@ -50,7 +50,7 @@ export class IncarnationTracker<M> {
   changes = 0;
   /** True while the file is being written. */
   writing = false;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly events: TrackerEvents;
   private since = 0;
   private past: readonly Incarnation[] = [];
@@ -73,7 +73,7 @@ export class IncarnationTracker<M> {
   private commit = 0;
   private waiting: (() => void)[] = [];
 
-  constructor(member: Member<M>, events: TrackerEvents) {
+  constructor(member: ReplicaContext<M>, events: TrackerEvents) {
     this.member = member;
     this.events = events;
   }

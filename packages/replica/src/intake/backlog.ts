@@ -2,7 +2,7 @@ import type { ConsensusError, Index } from '@quorate/interface';
 import type { ApplyCost } from '../apply/apply-cost.ts';
 import type { RefusalReason } from '../deploys/application.ts';
 import { entriesBetween } from '../eras/era.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { Lateness } from '../user-code/lateness.ts';
 import type { Claim } from '../user-code/time-budget.ts';
 import type { OpenRuns } from './open-runs.ts';
@@ -11,7 +11,7 @@ import type { OpenRuns } from './open-runs.ts';
 export type Source = 'own' | 'forwarded';
 
 interface BacklogParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: { readonly applied: Index; readonly cost: ApplyCost };
   readonly staging: { readonly runs: Readonly<OpenRuns> };
   readonly patches: { ran(durationMs: number): void } | undefined;

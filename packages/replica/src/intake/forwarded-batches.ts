@@ -6,7 +6,7 @@ import { timeoutAt } from '../commands/forwarded-timeouts.ts';
 import type { FailedPrepare } from '../commands/forwarding.ts';
 import { keepsCode } from '../commands/prepare-command.ts';
 import { waiterFlags } from '../commands/waiters.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { type Backlog, lateText } from './backlog.ts';
 import type { IntakeParts } from './intake.ts';
 import { preload, preloads } from './preloading.ts';
@@ -36,7 +36,7 @@ interface Queue {
 export class ForwardedBatches<M> {
   /** The link of the batch that was proposed last. */
   lastLink: LinkId = 0;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly parts: IntakeParts<M>;
   private readonly holdsCommands: () => boolean;
   /** Batches that may overtake have a queue of their own, so that the others cannot take their room. */

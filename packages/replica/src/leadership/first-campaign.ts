@@ -1,13 +1,13 @@
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { PeerLinks } from '../peers/links.ts';
 
 /** Implements `ReplicaHooks.campaign`. */
 export class FirstCampaign<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly links: PeerLinks;
   private wantsCampaign = false;
 
-  constructor(member: Member<M>, links: PeerLinks) {
+  constructor(member: ReplicaContext<M>, links: PeerLinks) {
     this.member = member;
     this.links = links;
   }

@@ -2,12 +2,12 @@ import type { MemberId } from '@quorate/interface';
 import { scaledWaitMs } from '@quorate/interface/internal';
 import type { Forwarding } from '../commands/forwarding.ts';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { Links } from '../peers/links.ts';
 
 export interface LastTransferParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly links: Uses<Links<M>, 'linkOf' | 'flush'>;
   readonly forwarding: Uses<Forwarding<M>, 'refuseAllFurther'>;
   readonly membership: Uses<Membership<M>, 'leadership'>;

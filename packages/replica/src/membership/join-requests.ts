@@ -4,7 +4,7 @@ import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, T
 import type { Uses } from '../components.ts';
 import { missingIncarnations } from '../incarnations/compare-incarnations.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ChangeCall } from './change-call.ts';
 import { nextJoinStep } from './join-rules.ts';
@@ -35,7 +35,7 @@ interface JoinRequest {
  */
 export class JoinRequests<M> {
   private readonly parts: {
-    readonly member: Member<M>;
+    readonly member: ReplicaContext<M>;
     readonly links: PeerLinks;
     readonly membership: Uses<Membership<M>, 'pending' | 'begin'>;
     readonly tracker: Uses<IncarnationTracker<M>, 'isEnabled' | 'report'>;

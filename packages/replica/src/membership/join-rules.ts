@@ -1,6 +1,6 @@
 import type { Config, Hello, LinkKind, MemberId, MemberInfo, Presence } from '@quorate/interface';
 import { advice, filled } from '@quorate/interface/internal';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { MemberRequest } from './member-calls.ts';
 import { memberName } from './member-name.ts';
 import type { Refusal } from './plan-change.ts';
@@ -16,7 +16,7 @@ const maxJoiners = 8;
 export function joinProblem<M>(
   { role, member, protocol, presence, join }: Hello,
   listener: LinkKind,
-  { options: { name, allowJoin, repairs }, protocols: { core, era } }: Member<M>,
+  { options: { name, allowJoin, repairs }, protocols: { core, era } }: ReplicaContext<M>,
 ): string | undefined {
   if (listener === 'client')
     return 'E_PROTOCOL: this address is for native clients. Set the option "join" to the peer URL of a member.';

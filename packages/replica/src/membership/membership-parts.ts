@@ -1,14 +1,14 @@
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Links, PeerLinks } from '../peers/links.ts';
 import type { CatchUp } from '../reads/catch-up.ts';
 import type { Reads } from '../reads/reads.ts';
 
 /** The components of a member that membership changes use. */
 export interface MembershipParts<M> {
-  readonly member: Member<M>;
-  readonly roster: Member<M>['roster'];
+  readonly member: ReplicaContext<M>;
+  readonly roster: ReplicaContext<M>['roster'];
   readonly links: PeerLinks & Uses<Links<M>, 'causes' | 'setPeers' | 'sendMembers' | 'flush'>;
   readonly apply: AppliedState;
   readonly reads: Uses<Reads<M>, 'confirm'>;

@@ -2,7 +2,7 @@ import type { Config, Index, MemberId, MemberInfo, Presence, TransportPeer } fro
 import { announcedPreference } from '../leadership/preference.ts';
 import { memberName } from './member-name.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { isUrls } from './request-check.ts';
 import { nameTaken, removedFailure, unrelatedDirectory, unknownGenesis } from './error-texts.ts';
 import { isReplacedInPlace } from './same-address.ts';
@@ -22,9 +22,9 @@ export class Roster<M> {
   /** New names and addresses that members have announced, and that the configuration does not record yet. */
   readonly moves: Map<MemberId, Pick<MemberInfo, 'name' | 'peerUrls'>> = new Map();
   private readonly onChange: () => void;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
 
-  constructor(member: Member<M>, onChange: () => void) {
+  constructor(member: ReplicaContext<M>, onChange: () => void) {
     this.member = member;
     this.onChange = onChange;
     this.config = member.options.genesis;

@@ -1,7 +1,7 @@
 import type { ConsensusError, MemberId, MemoryUse, Stamp } from '@quorate/interface';
 import type { HeldIds } from '../apply/command-id-table.ts';
 import { applicationOf, type Patches, type UpgradeRoom } from '../deploys/application.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import { allowanceProblem, type CallMemory, processProblem } from './call-limit.ts';
 import { DeleteReserve } from './delete-reserve.ts';
@@ -33,7 +33,7 @@ export class MemoryGate<M = unknown> {
   /** The memory of command ids, which a node's replicas share. */
   ids: IdShare = new IdShare();
   countIds: ((now: number) => HeldIds | undefined) | undefined;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly meter: StateMeter;
   private budget: MemoryBudget | undefined;
   private otherNodes: (() => readonly MemoryLevel[]) | undefined;
@@ -51,7 +51,7 @@ export class MemoryGate<M = unknown> {
   private reserve: DeleteReserve | undefined;
   private hasWarned = false;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
     this.meter = new StateMeter(member);
     this.ids.users.add(this);

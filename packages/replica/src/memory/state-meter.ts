@@ -1,7 +1,7 @@
 import { isBytes } from '@quorate/interface';
 import type { MemoryUse } from '@quorate/interface';
 import { applicationOf } from '../deploys/application.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { GrowthWindow } from './growth-window.ts';
 import { addUse, noMemory, onHeap } from './memory-use.ts';
 
@@ -21,9 +21,9 @@ export class StateMeter {
   shared: { readonly bytes: number } | undefined;
   /** It is kept only for a state machine that reports its use. */
   readonly window: GrowthWindow = new GrowthWindow();
-  private readonly member: Pick<Member<unknown>, 'share' | 'state'> & {
-    readonly machine: Pick<Member<unknown>['machine'], 'memoryUse' | 'snapshot' | 'contain'>;
-    readonly options: Pick<Member<unknown>['options'], 'stateMachine'>;
+  private readonly member: Pick<ReplicaContext<unknown>, 'share' | 'state'> & {
+    readonly machine: Pick<ReplicaContext<unknown>['machine'], 'memoryUse' | 'snapshot' | 'contain'>;
+    readonly options: Pick<ReplicaContext<unknown>['options'], 'stateMachine'>;
   };
   private snapshotBytes = 0;
   private addedBytes = 0;

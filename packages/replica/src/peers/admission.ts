@@ -17,7 +17,7 @@ import type { Uses } from '../components.ts';
 import type { Features } from '../features/features.ts';
 import { announces, mayDiffer, oldReleaseRefusal, withFeatures } from '../features/hello-features.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import { maxMembers } from '../membership/plan-change.ts';
 import { joinProblem } from '../membership/join-rules.ts';
@@ -64,7 +64,7 @@ export class PeerAdmission<M> {
   isExcluded = false;
   /** The number of disk ids that are being written. */
   unsavedDisks = 0;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly wiring: AdmissionWiring;
   private readonly quorums: QuorumGuard<M>;
   private readonly disks = new Map<MemberId, string>();
@@ -79,7 +79,7 @@ export class PeerAdmission<M> {
   /** The state machine that each peer named in its last hello. */
   private readonly machines = new Map<MemberId, MachineInfo | undefined>();
 
-  constructor(member: Member<M>, wiring: AdmissionWiring) {
+  constructor(member: ReplicaContext<M>, wiring: AdmissionWiring) {
     this.member = member;
     this.wiring = wiring;
     this.quorums = new QuorumGuard(member);

@@ -1,6 +1,6 @@
 import type { LinkId } from '@quorate/interface';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { Links } from './links.ts';
 
@@ -15,7 +15,7 @@ export function answerAddedMember<M>(
     links,
     membership,
   }: {
-    readonly member: Member<M>;
+    readonly member: ReplicaContext<M>;
     readonly links: Uses<Links<M>, 'sendMembers'>;
     readonly membership: Uses<Membership<M>, 'begin'>;
   },

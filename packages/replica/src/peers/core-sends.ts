@@ -1,7 +1,7 @@
 import type { Effects, LinkId } from '@quorate/interface';
 import type { Uses } from '../components.ts';
 import type { Links } from './links.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Intake } from '../intake/intake.ts';
 
 type CoreLinks<M> = Uses<Links<M>, 'sendCore' | 'sendCoreLater'>;
@@ -16,7 +16,7 @@ export function sendCoreMessages<M>(
     links,
     intake,
   }: {
-    readonly member: Member<M>;
+    readonly member: ReplicaContext<M>;
     readonly links: CoreLinks<M>;
     readonly intake: Uses<Intake<M>, 'isOnlyOneToAnswer' | 'forwarderAwaiting'>;
   },

@@ -4,7 +4,7 @@ import type { MemberId } from '@quorate/interface';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { LinkListener } from './member-link.ts';
 import type { LinkRefusal } from './refusal-fields.ts';
 
@@ -23,7 +23,7 @@ const wipedFailure = failure('E_MEMBER_WIPED', splitCode(wipedText).text, 65);
  */
 export class Exclusion<M> {
   private readonly parts: {
-    readonly member: Member<M>;
+    readonly member: ReplicaContext<M>;
     readonly admission: Uses<PeerAdmission<M>, 'isExcluded' | 'config' | 'exclude'>;
     listener(): Pick<LinkListener, 'removed'>;
   };

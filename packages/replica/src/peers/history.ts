@@ -2,7 +2,7 @@ import { failure, frameTypes, parseFrame } from '@quorate/interface';
 import type { HistoryReport, Identity, LinkId, MemberId, MemberInfo } from '@quorate/interface';
 import type { PeerFeatures } from '../features/features.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import { isHistoryId } from './history-id.ts';
 import { otherHistoryRefusal } from './link-refusals.ts';
@@ -25,7 +25,7 @@ interface HistoryLinks {
  * decides gets the same id. The log is not used, because older releases must be able to read its entries and snapshots.
  */
 export class History<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly links: HistoryLinks;
   /** The last refusal of each peer, which is logged once. */
   private readonly refusals = new Map<MemberId, string>();
@@ -33,7 +33,7 @@ export class History<M> {
   private readonly candidates = new Map<MemberId, string>();
   private isWriting = false;
 
-  constructor(member: Member<M>, links: HistoryLinks) {
+  constructor(member: ReplicaContext<M>, links: HistoryLinks) {
     this.member = member;
     this.links = links;
   }

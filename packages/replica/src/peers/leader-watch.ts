@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 
 /**
  * How long the leader may be silent before it counts as lost, in election timeouts. The cores randomise their own timeouts. This
@@ -20,7 +20,7 @@ const answerShare = 0.4;
  * alone is not enough, because a proxy may have restarted. The core then finds out whether a quorum agrees.
  */
 export class LeaderWatch<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly incarnations = new Map<MemberId, number>();
   /** The current leader. Undefined if there is none, or this member leads. */
   private leader: MemberId | undefined;
@@ -34,7 +34,7 @@ export class LeaderWatch<M> {
   /** Counts how often the leader's deadline has passed, even if this process was paused itself. */
   silences = 0;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -1,6 +1,6 @@
 import type { LinkId, MemberId } from '@quorate/interface';
 import { saturationText, splitCode } from '@quorate/interface/internal';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import { saturatedAt } from './pacing.ts';
 
@@ -13,13 +13,13 @@ const maxTextLength = 1000;
 export class LinkCauses<M> {
   /** Rewrites the advice in a cause, which names the flags of a service. */
   translate: (text: string) => string = (text) => text;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   /** The latest problem with each peer, or null while the peer is connected. */
   private readonly latest = new Map<MemberId, string | null>();
 
   private readonly linkOf: (peer: MemberId) => LinkId | undefined;
 
-  constructor(member: Member<M>, linkOf: (peer: MemberId) => LinkId | undefined) {
+  constructor(member: ReplicaContext<M>, linkOf: (peer: MemberId) => LinkId | undefined) {
     this.linkOf = linkOf;
     this.member = member;
   }

@@ -12,7 +12,7 @@ import { LeaderWatch } from './leader-watch.ts';
 import { LinkCauses } from './link-causes.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
 import { IncarnationGossip } from '../incarnations/incarnation-gossip.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { messageKind } from './message-kind.ts';
 import { Outbox } from './outbox.ts';
 import type { LinkStatus, LinkProblem } from '../replica-status.ts';
@@ -36,7 +36,7 @@ export class Links<M> {
   readonly history: History<M>;
   readonly handshakes: Readonly<IncarnationHandshake<M>>;
   private readonly listener: () => LinkListener;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly admission: PeerAdmission<M>;
   private readonly tracker: IncarnationTracker<M>;
   private readonly gossip: IncarnationGossip<M>;
@@ -52,7 +52,7 @@ export class Links<M> {
   private postponed = false;
 
   constructor(parts: {
-    member: Member<M>;
+    member: ReplicaContext<M>;
     admission: PeerAdmission<M>;
     tracker: IncarnationTracker<M>;
     features: PeerFeatures;

@@ -1,5 +1,5 @@
 import type { LinkId, LinkProgress, MemberId, RuntimeMessage } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { LinkStatus } from '../replica-status.ts';
 import type { Outbox } from './outbox.ts';
 import { saturatedAt } from './pacing.ts';
@@ -40,19 +40,23 @@ export function newMemberLink(link: LinkId, peer: MemberId, sentSequence: number
 }
 
 /** Tells the core of a link, if the peer is in the core's era. */
-export function attach<M>(member: Member<M>, state: MemberLink): void {
+export function attach<M>(member: ReplicaContext<M>, state: MemberLink): void {
   state.isAttached = state.up && state.era === member.protocols.eraNumber;
   if (state.isAttached) member.step({ type: 'linkUp', peer: state.peer, link: state.link });
 }
 
 /** Notes that the peer is in a later era. Any frame may be the first to show that, because lanes overtake each other. */
-export function advanceEra<M>(member: Member<M>, state: MemberLink, era: number): void {
+export function advanceEra<M>(member: ReplicaContext<M>, state: MemberLink, era: number): void {
   state.era = era;
   member.wakeControl();
   if (!state.isAttached) attach(member, state);
 }
 
-export function linkStatus<M>({ options: { transport } }: Member<M>, { link, peer }: MemberLink, outbox: Outbox): LinkStatus {
+export function linkStatus<M>(
+  { options: { transport } }: ReplicaContext<M>,
+  { link, peer }: MemberLink,
+  outbox: Outbox,
+): LinkStatus {
   const status: LinkStatus = {
     peer,
     kind: 'member',

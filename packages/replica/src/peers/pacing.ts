@@ -1,6 +1,6 @@
 import type { LinkId, Transport } from '@quorate/interface';
 import { PacedTransport, saturationText } from '@quorate/interface/internal';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import { linkBounds } from '../replica-limits.ts';
 import type { ResolvedOptions } from '../replica-options.ts';
@@ -9,7 +9,10 @@ import type { ResolvedOptions } from '../replica-options.ts';
 type MaybePaced = Transport & Partial<Pick<PacedTransport, 'saturatedAt'>>;
 
 /** Returns the options with a transport on which large frames do not hold up heartbeats. */
-export function withPacing<M>(options: ResolvedOptions<M>, later: () => { readonly member: Member<M> }): ResolvedOptions<M> {
+export function withPacing<M>(
+  options: ResolvedOptions<M>,
+  later: () => { readonly member: ReplicaContext<M> },
+): ResolvedOptions<M> {
   const given: MaybePaced = options.transport;
   if (given.delivery !== 'fifo' || given.saturatedAt !== undefined) return options;
   const transport = new PacedTransport(given, {

@@ -11,7 +11,7 @@ import type { UpgradeTrials } from '../deploys/upgrade-trials.ts';
 import type { Divergence } from '../divergence/divergence.ts';
 import type { Eras } from '../eras/eras.ts';
 import type { FirstCampaign } from '../leadership/first-campaign.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { Reads } from '../reads/reads.ts';
 import { isProbe } from '../slowness/probe-round.ts';
@@ -26,7 +26,7 @@ import type { Links } from './links.ts';
 import type { LinkListener } from './member-link.ts';
 
 interface MessageParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly links: Uses<Links<M>, 'sendMembers' | 'peerOf'>;
   readonly clientServer: Uses<NativeClientServer<M>, 'logAdvances'> | undefined;
   readonly forwarding: Uses<Forwarding<M>, 'takeRefused' | 'isNew' | 'linkDown' | 'check'>;

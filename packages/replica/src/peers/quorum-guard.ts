@@ -2,7 +2,7 @@ import { failure } from '@quorate/interface';
 import type { MemberId, QuorumSizes } from '@quorate/interface';
 import { majority } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { maxMembers } from '../membership/plan-change.ts';
 
 /**
@@ -10,7 +10,7 @@ import { maxMembers } from '../membership/plan-change.ts';
  * its phase-1 quorum intersects every phase-2 quorum that any member has ever used. Peers and data that state no sizes are accepted.
  */
 export class QuorumGuard<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   /** The sizes with which this member has had a link to a peer, in any of its starts. */
   private used: readonly QuorumSizes[] = [];
   /** The sizes in the last admitted hello of each peer. */
@@ -18,7 +18,7 @@ export class QuorumGuard<M> {
   /** The peers whose links wait until the own sizes are durable. Undefined unless they are being written. */
   private waiting: Map<MemberId, () => void> | undefined;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

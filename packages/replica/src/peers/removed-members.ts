@@ -1,7 +1,7 @@
 import type { Config, MemberId } from '@quorate/interface';
 import type { Uses } from '../components.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { PeerAdmission } from './admission.ts';
 import type { Links } from './links.ts';
 
@@ -9,7 +9,7 @@ import type { Links } from './links.ts';
 const maxWaiting = 8;
 
 interface RemovedParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly catchUp: { readonly isDone: boolean };
   readonly links: Uses<Links<M>, 'linkOf'>;
   readonly admission: Uses<PeerAdmission<M>, 'forgetDisks'>;

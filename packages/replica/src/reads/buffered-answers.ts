@@ -1,6 +1,6 @@
 import type { ConsensusError } from '@quorate/interface';
 import type { AnswerStream } from './answer-stream.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Query } from './reads.ts';
 
 /** The maximum total size of the responses that are being buffered. A single larger response is allowed if it is the only one. */
@@ -12,12 +12,12 @@ const localConsumer = { isGone: false, hasRoom: true };
 
 /** Buffers streamed responses for callers that want them as one array. */
 export class BufferedAnswers<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   heldBytes = 0;
   /** The responses that wait for buffer space, or for their client's send queue to drain. */
   private waiting: BufferedAnswer<M>[] = [];
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

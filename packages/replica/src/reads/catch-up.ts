@@ -1,13 +1,13 @@
 import type { LinkId, RoleChange } from '@quorate/interface';
 import type { Uses } from '../components.ts';
 import type { Links } from '../peers/links.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Reads } from './reads.ts';
 import type { SnapshotPull } from '../snapshots/snapshot-pull.ts';
 import type { Snapshots } from '../snapshots/snapshots.ts';
 
 interface CatchUpParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly links: Uses<Links<M>, 'watch' | 'linkOf'>;
   readonly reads: Uses<Reads<M>, 'confirm'>;
   readonly snapshots: Uses<Snapshots<M>, 'doing'>;

@@ -1,6 +1,6 @@
 import type { ConsensusError, ReadReport } from '@quorate/interface';
 import { ShortTimeout } from '@quorate/interface/internal';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { Lateness } from '../user-code/lateness.ts';
 import type { Claim } from '../user-code/time-budget.ts';
 
@@ -32,7 +32,7 @@ const statePause = { factor: 3, maxMs: 750 } as const;
 
 /** Keeps reads from crowding out commands and heartbeats. Queries run as the time budget allows, and the state is read in batches. */
 export class PacedReads<M, R extends Read> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly reader: Reader<R>;
   private readonly machine: PacedMachine;
   private readonly claim: Claim;
@@ -49,7 +49,7 @@ export class PacedReads<M, R extends Read> {
   /** The time that reads have taken since the last turn. */
   private spentMs = 0;
 
-  constructor(member: Member<M>, reader: Reader<R>) {
+  constructor(member: ReplicaContext<M>, reader: Reader<R>) {
     this.member = member;
     this.reader = reader;
     this.machine = member.options.stateMachine as PacedMachine;

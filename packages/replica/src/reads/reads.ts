@@ -6,7 +6,7 @@ import type { Links } from '../peers/links.ts';
 import type { AnswerStream } from './answer-stream.ts';
 import { StreamedAnswers } from './streamed-answers.ts';
 import type { GuardedAnswer } from '../apply/guarded-machine.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Receiver } from '../commands/waiters.ts';
 import { BufferedAnswers } from './buffered-answers.ts';
 import { PacedReads } from './paced-reads.ts';
@@ -82,7 +82,7 @@ const versionPollMs = 5;
 export class Reads<M> {
   /** The number of served reads, by method. */
   readonly served: Partial<Record<ReadReport['method'], number>> = {};
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly apply: AppliedState;
   private readonly readiness: Readiness<M>;
   private gathered: PendingRead[] = [];
@@ -101,7 +101,7 @@ export class Reads<M> {
   /** Undefined until the first read. */
   private paced: PacedReads<M, PendingRead> | undefined;
 
-  constructor(member: Member<M>, apply: AppliedState, readiness: Readiness<M>) {
+  constructor(member: ReplicaContext<M>, apply: AppliedState, readiness: Readiness<M>) {
     this.member = member;
     this.apply = apply;
     this.readiness = readiness;

@@ -2,7 +2,7 @@ import { ConsensusError } from '@quorate/interface';
 import { checkCallback } from '@quorate/interface/internal';
 import type { AnswerStream } from './answer-stream.ts';
 import type { GuardedAnswer } from '../apply/guarded-machine.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Done } from '../replica.ts';
 import type { Claim } from '../user-code/time-budget.ts';
 
@@ -24,14 +24,14 @@ const closedText = 'this response stream was closed before its end. Repeat the r
  * wait for a long one. A stream advances only while its consumer waits for a chunk.
  */
 export class StreamedAnswers<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   /** The streams that have not ended. */
   readonly open: Set<StreamedAnswer<M>> = new Set();
   /** The streams whose consumer waits for a chunk, in round-robin order. */
   readonly wanted: Set<StreamedAnswer<M>> = new Set();
   private readonly claim: Claim;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
     this.claim = member.userTime.budget.claim('streams', member.schedule);
   }

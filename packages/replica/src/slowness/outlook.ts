@@ -1,7 +1,7 @@
 import type { MemberId } from '@quorate/interface';
 import { hasQuorum, quorumSize } from '@quorate/interface/internal';
 import { rankOf } from '../leadership/preference.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Vitals } from './vitals.ts';
 
 /** What this member knows of itself, or of a peer that answers. */
@@ -14,10 +14,10 @@ export interface Known {
 
 /** Answers the question behind every move for slowness, from the figures of one period: will writes be faster there? */
 export class Outlook<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly known: ReadonlyMap<MemberId, Known>;
 
-  constructor(member: Member<M>, known: ReadonlyMap<MemberId, Known>) {
+  constructor(member: ReplicaContext<M>, known: ReadonlyMap<MemberId, Known>) {
     this.member = member;
     this.known = known;
   }

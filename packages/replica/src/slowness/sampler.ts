@@ -1,4 +1,4 @@
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { LoopPeriod } from './own-delays.ts';
 import { Mean } from './statistics.ts';
 
@@ -20,7 +20,7 @@ export interface SampleListener {
 
 /** Measures the lag of the event loop a few times per second, and has one write timed each time. A pause of any length is one sample. */
 export class Sampler<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly listener: SampleListener;
   private readonly lagMs = new Mean();
   private readonly ownLagMs = new Mean();
@@ -29,7 +29,7 @@ export class Sampler<M> {
   private period = { beganMs: 0, endMs: 0, calls: 0, clientsMs: 0 };
   private cpuMs = 0;
 
-  constructor(member: Member<M>, listener: SampleListener) {
+  constructor(member: ReplicaContext<M>, listener: SampleListener) {
     this.member = member;
     this.listener = listener;
   }

@@ -1,4 +1,4 @@
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { ReplicaStatus, SlowMember } from '../replica-status.ts';
 import type { Cause } from './vitals.ts';
 
@@ -28,11 +28,11 @@ function skewText(name: string, offsetMs: number): string {
 
 /** Logs when a member becomes slow or its clock wrong, and when that ends. A member speaks of itself, and a leader of all. */
 export class SlownessLog<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   /** For each problem that was logged, the text that will end it, and the name of its member. */
   private open = new Map<string, string>();
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -4,7 +4,7 @@ import { envelopeKinds } from '../apply/envelope.ts';
 import type { Proposals } from '../commands/proposals.ts';
 import type { Uses } from '../components.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** After this many failed snapshots in a row, the state in memory is given up as a means of repair. */
@@ -12,7 +12,7 @@ const maxFailedSnapshots = 3;
 
 /** The components of the member that `DamageRepair` uses. */
 interface RepairParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: AppliedState;
   readonly proposals: Uses<Proposals<M>, 'submit'>;
   readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls'>;

@@ -1,5 +1,5 @@
 import type { ConsensusError } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 
 /** A command that deletes or repairs something is assumed to be no larger than this. */
 const smallCommandBytes = 16_384;
@@ -34,7 +34,7 @@ export class DiskGuard<M> {
   isFailing = false;
   /** The free space of the state machine's engine, or Infinity if that is unknown. */
   engineFreeBytes: number = Number.POSITIVE_INFINITY;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly snapshots: SnapshotSizes;
   private asksEngine: boolean;
   private isEngineFull = false;
@@ -45,7 +45,7 @@ export class DiskGuard<M> {
   /** The limit that another replica of the group has asked for. */
   private asked: { readonly bytes: number; readonly untilMs: number } | undefined;
 
-  constructor(member: Member<M>, snapshots: SnapshotSizes) {
+  constructor(member: ReplicaContext<M>, snapshots: SnapshotSizes) {
     this.member = member;
     this.snapshots = snapshots;
     this.asksEngine = member.options.stateMachine.durable?.freeBytes !== undefined;

@@ -1,6 +1,6 @@
 import type { MemberId } from '@quorate/interface';
 import type { Apply } from '../apply/apply.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { defaultLearnerBytesPerSecond } from '../replica-limits.ts';
 import { createBucket, idleMs, noteCommit } from './token-bucket.ts';
 import type { TokenBucket } from './token-bucket.ts';
@@ -22,14 +22,14 @@ type Read = (maxBytes: number, spent: (bytes: number) => void) => void;
  * quorum may need them at any moment.
  */
 export class LearnerThrottle<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly apply: Pick<Apply<M>, 'applied'>;
   private readonly bucket: TokenBucket;
   private readonly maxBytes: number;
   private readonly waiting: { readonly maxBytes: number; readonly read: Read }[] = [];
   private seen = { atMs: 0, applied: 0, journalBytes: 0 };
 
-  constructor(member: Member<M>, apply: Pick<Apply<M>, 'applied'>) {
+  constructor(member: ReplicaContext<M>, apply: Pick<Apply<M>, 'applied'>) {
     this.member = member;
     this.apply = apply;
     const { learnerBytesPerSecond = defaultLearnerBytesPerSecond, snapshotChunkBytes, core } = member.options.limits;

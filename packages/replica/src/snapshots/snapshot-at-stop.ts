@@ -1,11 +1,11 @@
 import type { Apply } from '../apply/apply.ts';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** The components of the member that {@link replaceDeletedSnapshot} uses. */
 export interface StoppingParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'hold'>;
   readonly snapshots: Uses<Snapshots<M>, 'current' | 'calls' | 'forgetDeleted'>;
 }

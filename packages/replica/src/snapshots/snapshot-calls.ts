@@ -1,5 +1,5 @@
 import type { ConsensusErrorCode, Failure, Index } from '@quorate/interface';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { SnapshotDone } from '../replica-hooks.ts';
 import type { SnapshotInfo } from '../replica-status.ts';
 
@@ -14,13 +14,13 @@ interface Call {
 
 /** The callers that wait for a snapshot ahead of the schedule. Concurrent callers share one. */
 export class SnapshotCalls<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   /** In the order of their indexes. */
   private calls: Call[] = [];
   /** The index of the last snapshot that was written. It is not written again while the core has yet to mark it. */
   writtenIndex: Index = 0;
 
-  constructor(member: Member<M>) {
+  constructor(member: ReplicaContext<M>) {
     this.member = member;
   }
 

@@ -2,7 +2,7 @@ import { isFailure } from '@quorate/interface';
 import type { LinkId, MemberId, SnapshotChunk, SnapshotMeta, SnapshotWriter } from '@quorate/interface';
 import { isCheckpointId } from '@quorate/interface/internal';
 import type { PeerLinks } from '../peers/links.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { ReadAhead } from './read-ahead.ts';
 import { snapshotResidue } from './snapshot-format.ts';
 import type { Snapshots } from './snapshots.ts';
@@ -42,7 +42,7 @@ interface Pull {
  * that request also lets the source send ahead, up to `limits.snapshotReads` chunks.
  */
 export class SnapshotPull<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly links: PeerLinks;
   private readonly snapshots: Pick<Snapshots<M>, 'received'>;
   private pull: Pull | undefined;
@@ -56,7 +56,7 @@ export class SnapshotPull<M> {
   /** For how long the chunk that was last asked for has been seen arriving. */
   private arrivingMs = 0;
 
-  constructor(member: Member<M>, links: PeerLinks, snapshots: Pick<Snapshots<M>, 'received'>) {
+  constructor(member: ReplicaContext<M>, links: PeerLinks, snapshots: Pick<Snapshots<M>, 'received'>) {
     this.member = member;
     this.links = links;
     this.snapshots = snapshots;

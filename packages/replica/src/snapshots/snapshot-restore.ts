@@ -4,7 +4,7 @@ import { upgradeAdvice } from '../apply/machine-problems.ts';
 import type { Checkpoints } from '../checkpoints/checkpoints.ts';
 import { readsDataOf } from '../deploys/application.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { guardInstall } from '../memory/install-guard.ts';
 import { SnapshotDecoder } from './snapshot-format.ts';
 import type { RestoredState } from './snapshot-format.ts';
@@ -31,7 +31,7 @@ interface RestoreSetting<M> {
 /** Restores the state machine from a stored snapshot, in time slices. The old state stays in place until the restore finishes. */
 export class SnapshotRestore<M> {
   doneBytes = 0;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly meta: SnapshotMeta;
   private readonly done: (state: RestoredState) => void;
   private readonly decoder: SnapshotDecoder;
@@ -43,7 +43,7 @@ export class SnapshotRestore<M> {
   private over = false;
 
   /** `done` is called inside a turn. A corrupt snapshot stops the member, because it has no other copy of the state. */
-  constructor(member: Member<M>, meta: SnapshotMeta, setting: RestoreSetting<M>, done: (state: RestoredState) => void) {
+  constructor(member: ReplicaContext<M>, meta: SnapshotMeta, setting: RestoreSetting<M>, done: (state: RestoredState) => void) {
     this.member = member;
     this.meta = meta;
     this.done = done;

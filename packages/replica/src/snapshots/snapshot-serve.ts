@@ -4,7 +4,7 @@ import { isCheckpointId } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
 import type { LearnerThrottle } from './learner-throttle.ts';
 import type { PeerLinks } from '../peers/links.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { saturatedAt } from '../peers/pacing.ts';
 import type { Snapshots } from './snapshots.ts';
 
@@ -22,7 +22,7 @@ interface Stream {
 
 /** Serves chunks of stored snapshots to other members, at most `limits.snapshotReads` at a time. */
 export class SnapshotServe<M> {
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly links: PeerLinks;
   private readonly snapshots: Readonly<Snapshots<M>>;
   private readonly throttle: Uses<LearnerThrottle<M>, 'admit'>;
@@ -32,7 +32,7 @@ export class SnapshotServe<M> {
   private reading = 0;
 
   constructor(
-    member: Member<M>,
+    member: ReplicaContext<M>,
     links: PeerLinks,
     snapshots: Readonly<Snapshots<M>>,
     throttle: Uses<LearnerThrottle<M>, 'admit'>,

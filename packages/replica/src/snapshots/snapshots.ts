@@ -4,7 +4,7 @@ import type { Apply } from '../apply/apply.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
 import { Checkpoints } from '../checkpoints/checkpoints.ts';
 import type { JournalWriter } from '../journal-writer.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { DiskGuard } from './disk-guard.ts';
 import { recordBytes } from '../apply/id-segment.ts';
 import { replicaStateOf } from './replica-state-of.ts';
@@ -61,7 +61,7 @@ export class Snapshots<M> {
   readonly calls: SnapshotCalls<M>;
   /** Defined if the state is on disk. It then takes the place of the snapshots that this class would write. */
   readonly checkpoints: Checkpoints<M> | undefined;
-  private readonly member: Member<M>;
+  private readonly member: ReplicaContext<M>;
   private readonly apply: Readonly<Apply<M>>;
   private readonly wiring: SnapshotWiring<M>;
   private readonly schedule: SnapshotSchedule;
@@ -78,7 +78,7 @@ export class Snapshots<M> {
   /** The first index of the last journal read that failed, or 0 once a snapshot was begun to cover it. */
   private unreadable: Index = 0;
 
-  constructor(member: Member<M>, apply: Readonly<Apply<M>>, wiring: SnapshotWiring<M>) {
+  constructor(member: ReplicaContext<M>, apply: Readonly<Apply<M>>, wiring: SnapshotWiring<M>) {
     this.member = member;
     this.apply = apply;
     this.wiring = wiring;

@@ -3,7 +3,7 @@ import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { Staging } from '../intake/staging.ts';
 import type { Uses } from '../components.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 
@@ -13,7 +13,7 @@ const maxQuietMs = 10_000;
 const idCheckMs = 60_000;
 
 interface RecorderParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly apply: Uses<Apply<M>, 'applied' | 'ordinal' | 'clusterMs' | 'isBeforeFirstCommand' | 'commandIds'>;
   readonly clock: ClusterClock;
   readonly links: PeerLinks;

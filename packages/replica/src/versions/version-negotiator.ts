@@ -10,7 +10,7 @@ import { versionAtCreation } from './disk-version.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import { upgradeAdvice } from '../apply/machine-problems.ts';
 import { MemberStop } from '../member-stop.ts';
-import type { Member } from '../member.ts';
+import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { Staging } from '../intake/staging.ts';
 import type { ReplicaStatus } from '../replica-status.ts';
@@ -18,7 +18,7 @@ import { envelopeKinds } from '../apply/envelope.ts';
 
 /** The components of the member that `VersionNegotiator` uses. */
 export interface VersionParts<M> {
-  readonly member: Member<M>;
+  readonly member: ReplicaContext<M>;
   readonly admission: Uses<PeerAdmission<M>, 'config' | 'machineOf' | 'hasMet'>;
   readonly links: PeerLinks;
   readonly apply: Uses<Apply<M>, 'isBeforeFirstCommand'>;

@@ -3,7 +3,7 @@ import type { EntryBatch, IndexRange, Journal } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import { EntryFetcher } from '../../src/apply/entry-fetcher.ts';
 import type { Fetched } from '../../src/apply/entry-fetcher.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 
 type Answer = Parameters<Journal['read']>[2];
 
@@ -25,7 +25,7 @@ class Scenario {
       this.answers.push(done);
     };
     const member = { post: (task: () => void) => task(), options: { storage: { journal: { read } } } };
-    this.fetcher = new EntryFetcher(member as unknown as Member<object>);
+    this.fetcher = new EntryFetcher(member as unknown as ReplicaContext<object>);
   }
 
   fetch(from: number, isWanted = true): void {

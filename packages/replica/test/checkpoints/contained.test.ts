@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { contained } from '../../src/checkpoints/contained.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 
 const member = {
   machine: { faultOf: (method: string, error: Error) => `${method}: ${error.message}` },
-} as unknown as Member<unknown>;
+} as unknown as ReplicaContext<unknown>;
 
 function fail(): never {
   throw new Error('broken');

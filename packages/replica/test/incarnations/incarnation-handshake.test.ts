@@ -6,7 +6,7 @@ import type { PeerAdmission } from '../../src/peers/admission.ts';
 import { durabilityMark } from '../../src/incarnations/durability-mark.ts';
 import { IncarnationTracker } from '../../src/incarnations/incarnation-tracker.ts';
 import { Links } from '../../src/peers/links.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 import { newCounters } from '../../src/replica-status.ts';
 import { jsonCodec, runtimeCodec } from '../fixtures/json-codec.ts';
 
@@ -81,7 +81,7 @@ function setUp(): Scenario {
     log: (_level: string, text: string) => logged.push(text),
     emit: () => undefined,
     step: () => undefined,
-  } as unknown as Member<never>;
+  } as unknown as ReplicaContext<never>;
   const tracker = new IncarnationTracker(member, {
     worked: () => links.handshakes.worked(),
     superseded: (peer) => links.endSuperseded(peer),

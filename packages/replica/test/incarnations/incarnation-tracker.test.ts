@@ -11,7 +11,7 @@ import type { PeerAdmission } from '../../src/peers/admission.ts';
 import { compareHistories } from '../../src/incarnations/compare-incarnations.ts';
 import { IncarnationTracker } from '../../src/incarnations/incarnation-tracker.ts';
 import { IncarnationGossip } from '../../src/incarnations/incarnation-gossip.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 
 const self = 1;
 
@@ -48,7 +48,7 @@ class Directory {
       roster: { config: { id: 1, members: [] }, info: (id: number) => (id < 9 ? {} : undefined) },
       log() {},
       post: (task: () => void) => task(),
-    } as unknown as Member<never>;
+    } as unknown as ReplicaContext<never>;
     const tracker = new IncarnationTracker(member, { worked() {}, superseded() {} });
     tracker.begin(0, () => undefined);
     const told: RuntimeMessage[] = [];

@@ -1,7 +1,7 @@
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { expect, test } from 'vitest';
-import { type Member, SharedState } from '../../src/member.ts';
+import { type ReplicaContext, SharedState } from '../../src/replica-context.ts';
 import { History } from '../../src/peers/history.ts';
 import { configOf } from '../fixtures/sample-era.ts';
 
@@ -27,7 +27,7 @@ function scene(identity: object = {}) {
     amendIdentity: SharedState.prototype.amendIdentity,
     post: (task: () => void) => task(),
   };
-  const history = new History(member as unknown as Member<unknown>, {
+  const history = new History(member as unknown as ReplicaContext<unknown>, {
     features: { has: (peer) => member.roster.presences.get(peer)?.takesHistory === true },
     all: () => [{ peer: 2, link: 2 }],
     isUp: (peer) => up.has(peer),

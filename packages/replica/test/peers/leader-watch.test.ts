@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LeaderWatch } from '../../src/peers/leader-watch.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 
 const lost = [{ type: 'suspect', peer: 2, lost: true }];
 
@@ -14,7 +14,7 @@ function watching() {
     role: { leader: 2 },
     step: (input: unknown) => inputs.push(input),
   };
-  const watch = new LeaderWatch(member as unknown as Member<never>);
+  const watch = new LeaderWatch(member as unknown as ReplicaContext<never>);
   watch.proceed(0);
   return { watch, inputs };
 }

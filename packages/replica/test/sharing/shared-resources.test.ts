@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultReplicaLimits, shareResources } from '../../src/index.ts';
 import { createQuota } from '../../src/sharing/quota.ts';
 import type { SharedLimits } from '../../src/index.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 import { JournalBudget } from '../../src/sharing/journal-budget.ts';
 import { ResourcePool } from '../../src/sharing/shared-resources.ts';
 import { Slots } from '../../src/sharing/slots.ts';
@@ -137,7 +137,7 @@ test('many small copies to learners together keep to the rate of the node', () =
     share: { pool },
     roster: { config: { learners: [2] } },
     options: { limits: defaultReplicaLimits, storage: { journal: { grownBytes: () => mib } } },
-  } as unknown as Member<object>;
+  } as unknown as ReplicaContext<object>;
   for (let group = 0; group < 33; group++) {
     const throttle = new LearnerThrottle(member, { applied: 5 });
     const copy = { bytes: 0 };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LearnerThrottle } from '../../src/snapshots/learner-throttle.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 import { defaultReplicaLimits } from '../../src/replica-limits.ts';
 
 const mib = 1024 * 1024;
@@ -23,7 +23,7 @@ function copy({ peer, loadBytes, roundTripMs = 1, entryBytes = 0 }: Copy): { sec
     roster: { config: { learners: [learner, promoted], next: { voters: [1, voter, promoted] } } },
     options: { limits: defaultReplicaLimits, storage: { journal: { grownBytes: () => seen.nowMs * loadBytes } } },
   };
-  const throttle = new LearnerThrottle(member as unknown as Member<object>, apply);
+  const throttle = new LearnerThrottle(member as unknown as ReplicaContext<object>, apply);
   for (; seen.bytes < 64 * mib && seen.nowMs < 60_000; seen.nowMs++) {
     if (loadBytes > 0) apply.applied++;
     if (seen.nowMs >= throttle.controlDeadlineMs) throttle.proceed(seen.nowMs);

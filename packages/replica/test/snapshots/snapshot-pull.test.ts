@@ -1,7 +1,7 @@
 import { crc32, noEpoch } from '@quorate/interface';
 import type { RuntimeMessage, SnapshotMeta } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 import { SnapshotPull } from '../../src/snapshots/snapshot-pull.ts';
 
 const patienceMs = 100;
@@ -51,7 +51,7 @@ class Scenario {
       },
     };
     const snapshots = { received() {} };
-    this.pull = new SnapshotPull(member as unknown as Member<object>, links, snapshots);
+    this.pull = new SnapshotPull(member as unknown as ReplicaContext<object>, links, snapshots);
   }
 
   lose(peer: number): void {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Apply } from '../../src/apply/apply.ts';
 import { LearnerThrottle } from '../../src/snapshots/learner-throttle.ts';
 import type { Links } from '../../src/peers/links.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 import { SnapshotServe } from '../../src/snapshots/snapshot-serve.ts';
 import { Snapshots } from '../../src/snapshots/snapshots.ts';
 
@@ -34,7 +34,7 @@ class Scenario {
       diskHealth: { noteSnapshotLost() {} },
       roster: { config: { learners: [] } },
       options: { transport: {}, stateMachine: {}, storage: { snapshots: files }, host, limits, snapshotCount: 10 },
-    } as unknown as Member<object>;
+    } as unknown as ReplicaContext<object>;
     this.snapshots = new Snapshots(
       member,
       { applied: 1000, awaitSnapshot() {} } as unknown as Apply<object>,

@@ -1,7 +1,7 @@
 import { noEpoch } from '@quorate/interface';
 import { expect, test } from 'vitest';
 import type { Apply } from '../../src/apply/apply.ts';
-import type { Member } from '../../src/member.ts';
+import type { ReplicaContext } from '../../src/replica-context.ts';
 import { Snapshots } from '../../src/snapshots/snapshots.ts';
 
 const sliceMs = 2;
@@ -42,7 +42,11 @@ class Scenario {
       machine: { snapshot: () => ({ next }) },
       options: { storage, host, stateMachine: {}, limits: { sliceMs, snapshotGrowthBytes: 0 }, snapshotCount: 10 },
     };
-    this.snapshots = new Snapshots(member as unknown as Member<object>, this.apply as unknown as Apply<object>, {} as never);
+    this.snapshots = new Snapshots(
+      member as unknown as ReplicaContext<object>,
+      this.apply as unknown as Apply<object>,
+      {} as never,
+    );
     // The start, and the replica's section.
     this.snapshots.work(false);
     this.snapshots.work(false);

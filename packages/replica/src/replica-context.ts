@@ -43,7 +43,7 @@ export interface MemberWiring extends DiskPeers {
 }
 
 /** How components see the shared state: only its own methods can change it. */
-export type Member<M> = Readonly<SharedState<M>>;
+export type ReplicaContext<M> = Readonly<SharedState<M>>;
 
 const nextStates: Readonly<Record<ReplicaState, readonly ReplicaState[]>> = {
   created: ['starting', 'stopped', 'failed'],
