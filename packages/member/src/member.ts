@@ -91,10 +91,10 @@ export function memberOf(
     whileLeader: (task, options) => tasks.run(withExecute(task, execute), options),
     status: () => replica.status(),
     queues: () => replica.queues(),
-    capture: (...capture) => replica.capture?.(...capture),
+    capture: (...capture) => replica.capture(...capture),
     changeMembers,
     transfer: (to) => replica.transfer(to),
-    transferLeadership: (name, options) => (replica as Required<Replica>).transferLeadership(name, options),
+    transferLeadership: (name, options) => replica.transferLeadership(name, options),
     close: (options?: unknown) => {
       const timeoutMs = closeTimeoutMs(options);
       changes.stopped(undefined);

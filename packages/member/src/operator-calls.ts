@@ -1,4 +1,4 @@
-import { argumentError, ConsensusError } from '@quorate/interface';
+import { argumentError, ConsensusError, invariant } from '@quorate/interface';
 import {
   callOptionNames,
   checkCallOptions,
@@ -9,7 +9,7 @@ import {
 } from '@quorate/interface/internal';
 import type { Failure, Host } from '@quorate/interface';
 import { toPromise } from '@quorate/replica/internal';
-import type { CallOptions, MemberContact, PeerStatus, Replica, ReplicaHooks, SnapshotInfo } from '@quorate/replica';
+import type { CallOptions, MemberContact, PeerStatus, Replica, SnapshotInfo } from '@quorate/replica';
 import { orThrow } from './errors/failures.ts';
 import { inOptionTerms } from './errors/option-terms.ts';
 import { memberSamples } from './member-samples.ts';
@@ -75,7 +75,9 @@ export function operatorCalls(
   electionTimeoutMs: number,
   failureOf: () => Failure | undefined,
 ): OperatorCalls {
-  const hooks = replica.hooks as Required<ReplicaHooks>;
+  const { hooks } = replica;
+  const changeProtocol = hooks.changeProtocol?.bind(hooks);
+  invariant(changeProtocol !== undefined, 'only the replicas of groups keep their protocol');
   const deadlineMs = (call: string, options: CallOptions | undefined, defaultMs: number): number =>
     host.monotonicMs() + (checkOptionNames(call, options)?.timeoutMs ?? defaultMs);
   const metrics = createMetrics();
@@ -97,7 +99,7 @@ export function operatorCalls(
       const change = { to, without, isCanceled: () => options?.signal?.aborted === true };
       await toPromise<string>(
         (done) =>
-          hooks.changeProtocol(change, host.monotonicMs() + timeoutMs, (error) =>
+          changeProtocol(change, host.monotonicMs() + timeoutMs, (error) =>
             done(error && translated(error), error ? undefined : to),
           ),
         true,
@@ -113,7 +115,7 @@ export function operatorCalls(
 
 /** Implements `imposeState` for a member, or for a node's replica. */
 export async function imposeState({ hooks }: Replica, host: Host, options: CallOptions | undefined): Promise<void> {
-  if (hooks?.imposeState === undefined)
+  if (hooks.imposeState === undefined)
     throw argumentError('only a state that is compared can be imposed. Set its "compareStates" to true on all members.');
   checkCallOptions(options, 0);
   const deadlineMs = host.monotonicMs() + (checkOptionNames('imposeState', options)?.timeoutMs ?? snapshotMs);

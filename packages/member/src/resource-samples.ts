@@ -14,7 +14,7 @@ export function memorySamples(memory: ReplicaStatus['memory']): readonly MetricS
 
 /** Returns the metrics of the disk space of a member's replica, or of the worst of a node's replicas. */
 export function diskSamples(replicas: readonly Replica[], prefix: string): readonly MetricSample[] {
-  const disks = replicas.flatMap(({ hooks }) => hooks?.disk ?? []);
+  const disks = replicas.map(({ hooks }) => hooks.disk);
   // An idle replica has not looked since its last turn, and another program may have filled the disk.
   for (const disk of disks) disk.update();
   const least = disks.reduce((bytes, { roomBytes = Infinity }) => Math.min(bytes, roomBytes), Infinity);

@@ -88,7 +88,7 @@ async function startMachine<M>(
     machineFor: () => stateMachine,
     partsFor: () => ({ ...replicaSettingsOf(options, urlRules), codec, stateMachine, onEvent }),
     onCreated(replica) {
-      if (replica.hooks?.linkCauses !== undefined) replica.hooks.linkCauses.translate = inOptionTerms;
+      replica.hooks.linkCauses.translate = inOptionTerms;
       limitMemory(replica, platform.memory, host, { stateMachine });
       observers = observeReplica(replica, plain, host, options.limits?.clientBytes);
     },

@@ -22,7 +22,7 @@ export function whenReady(
     const answer = (error: ConsensusError | undefined): void => {
       if (error === undefined) return done(undefined, undefined);
       const nextMs = host.monotonicMs() + retryMs;
-      const isFinal = error.code === 'E_STOPPED' || replica.hooks?.linkCauses?.isRefused === true;
+      const isFinal = error.code === 'E_STOPPED' || replica.hooks.linkCauses.isRefused;
       if (!isFinal && nextMs < deadlineMs && options?.signal?.aborted !== true) return void host.at(nextMs, attempt);
       const cause = textOf(error).replace(/^the deadline passed before the read could be confirmed/u, 'it has reached no leader');
       return done(new ConsensusError(error.code, `this member is not ready: ${inOptionTerms(cause)}`, 'not-applied'), undefined);

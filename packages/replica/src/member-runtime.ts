@@ -180,7 +180,7 @@ export class MemberRuntime<M> implements Replica {
     this.parts.membership.leadership.begin(move, deadlineMs, done);
   }
 
-  transferLeadership(name?: string, options?: CallOptions): ReturnType<Required<Replica>['transferLeadership']> {
+  transferLeadership(name?: string, options?: CallOptions): ReturnType<Replica['transferLeadership']> {
     const move = { to: name, isCanceled: () => options?.signal?.aborted === true };
     return toPromise((done) => this.moveLeader(move, this.deadline('transferLeadership', options), done), true, options);
   }

@@ -39,13 +39,13 @@ export interface ReplicaFacade {
   /**
    * Moves leadership to the named voter, or without a name to the voter that comes first in `preferredLeaders` or else has
    * applied the most, and resolves with the new leader's name once a quorum has confirmed that it leads. It may be called on any
-   * member. Every replica from `createReplica` has this method.
+   * member.
    *
    * It rejects with `E_NOT_MEMBER` for an unknown name, `E_USAGE` for a learner, `E_UNAVAILABLE` if the target is down or there is
    * no other voter, `E_NOT_CAUGHT_UP` if it lags behind, and with `E_NO_LEADER`,
    * `E_TIMEOUT`, `E_ABORTED` or `E_STOPPED`. If the error's `outcome` is `unknown`, leadership may have moved or still may.
    */
-  transferLeadership?(name?: string, options?: CallOptions): Promise<string>;
+  transferLeadership(name?: string, options?: CallOptions): Promise<string>;
 }
 
 /** Starts a call in its callback form. */

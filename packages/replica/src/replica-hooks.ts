@@ -22,13 +22,13 @@ export interface ReplicaHooks {
    * The callback form of `Replica.execute`, which ignores `timeoutMs`. It returns a function to call when the signal is aborted, after
    * which no leader is given the command.
    */
-  execute?(command: Uint8Array, deadlineMs: number, options: ExecuteOptions | undefined, done: Done): () => void;
+  execute(command: Uint8Array, deadlineMs: number, options: ExecuteOptions | undefined, done: Done): () => void;
   /** Returns the ids of the applied commands, as in `CapturedState.commandIds`. */
-  commandIds?(): readonly Uint8Array[] | undefined;
+  commandIds(): readonly Uint8Array[] | undefined;
   /** Says why a member could not follow a feature that the option `featureObstacle` was called with. Undefined if there is no such member. */
-  featureObstacle?(feature: string): string | undefined;
+  featureObstacle(feature: string): string | undefined;
   /** Says why peers are not connected. `isRefused` is true if no quorum can form until the settings of a member are corrected. */
-  readonly linkCauses?: { describe(): string; readonly isRefused: boolean; translate: (text: string) => string };
+  readonly linkCauses: { describe(): string; readonly isRefused: boolean; translate: (text: string) => string };
   /**
    * Calls `done` once this member has applied every command that was acknowledged before the call. It has no deadline, does not delay
    * a shutdown, and never calls `done` if the member stops first.
@@ -43,35 +43,35 @@ export interface ReplicaHooks {
    * Returns a function that records how far the journal of a linked peer is durable, for marks that arrive with the frames of other
    * replicas. That function returns false once a later incarnation of the peer is known. Undefined if incarnations are not tracked.
    */
-  marksOf?(peer: MemberId): ((sequence: number) => boolean) | undefined;
+  marksOf(peer: MemberId): ((sequence: number) => boolean) | undefined;
   /** Returns the peers' progress that is not in the journal yet, for the option `peerProgress` of a replica that shares the journal. */
-  takePeerProgress?(): readonly IncarnationProgress[];
+  takePeerProgress(): readonly IncarnationProgress[];
   /** Returns a few fields of `status()` at a fraction of its cost, for callers that read them often. */
-  outline?(): Pick<ReplicaStatus, 'config' | 'role'> & { readonly snapshot: { readonly bytes: number } };
+  outline(): Pick<ReplicaStatus, 'config' | 'role'> & { readonly snapshot: { readonly bytes: number } };
   /** Returns the leader while it is known to be working. */
-  leader?(): MemberContact | undefined;
+  leader(): MemberContact | undefined;
   /** Asks the other members how far they are. Those that have not answered by `deadlineMs` are reported as unreachable. */
-  peers?(deadlineMs: number, done: PeersDone): void;
+  peers(deadlineMs: number, done: PeersDone): void;
   /** Takes a snapshot that covers all applied entries, unless there is one, and compacts the log without keeping a tail. */
-  snapshot?(deadlineMs: number, done: SnapshotDone): void;
-  /** The callback form of a member's `changeProtocol`. */
+  snapshot(deadlineMs: number, done: SnapshotDone): void;
+  /** The callback form of a member's `changeProtocol`. Absent on a node, whose replicas keep their protocol. */
   changeProtocol?(change: ProtocolChange, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void;
   /** The callback form of a member's `imposeState`. Absent unless states are compared. */
   imposeState?(isCanceled: () => boolean, deadlineMs: number, done: (error: ConsensusError | undefined) => void): void;
   /** Returns the error for all calls but local reads, while this member's state is known to be wrong. */
-  stateProblem?(): ConsensusError | undefined;
+  stateProblem(): ConsensusError | undefined;
   /** Whose states are known to be wrong, and which voters are fit to replace them. `onChange` may be set. */
-  readonly standing?: {
+  readonly standing: {
     readonly wrong: readonly MemberId[];
     readonly healthy: readonly MemberId[];
     onChange: (() => void) | undefined;
   };
   /** What keeps the journal from filling the disk. */
-  readonly disk?: {
+  readonly disk: {
     /** True while the disk has no room for the next snapshot, so that the state must not grow. */
     readonly isFull: boolean;
     /** The free space that the next snapshot would leave, or Infinity if that is unknown. */
-    readonly roomBytes?: number;
+    readonly roomBytes: number;
     /** True if the last snapshot has failed. */
     readonly isFailing: boolean;
     /** The size of the largest command that the journal of a node's replica has room for. Infinity unless its snapshots fail. */
@@ -82,18 +82,18 @@ export interface ReplicaHooks {
     limitCommands(bytes: number, untilMs: number): void;
   };
   /** What makes a member withdraw while its disk completes no writes. The replicas of a node delegate that to the directory's. */
-  readonly diskStall?: {
+  readonly diskStall: {
     readonly isStalled: boolean;
     /** True if it has withdrawn because its journal was deleted or moved. */
-    readonly lacksJournal?: boolean;
+    readonly lacksJournal: boolean;
     rank(): number;
     delegate(target: { rank(): number; report(witness: object, isStalled: boolean): void }, sharesEngine: boolean): void;
     report(witness: object, isStalled: boolean): void;
   };
   /** This member's place in the order in which damaged copies are given up, or Infinity while the others need it. */
-  replaceRank?(): number;
+  replaceRank(): number;
   /** Does what `Tenure.ageMs` does, on any member. It returns 0 in a cluster that has never run a leader task. */
-  ageMs?(ordinal: number): number;
+  ageMs(ordinal: number): number;
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

@@ -82,26 +82,26 @@ export interface Replica extends ReplicaFacade {
   ): void;
   /**
    * Opens a snapshot of the state for a backup. A `linearizable` one includes every command that was acknowledged before the
-   * call. A `local` one includes what this member has applied, and needs no other member. Every replica from `createReplica` has
-   * this method. A member that is still joining fails with `E_NOT_READY`, unless `evenIfJoining` (default: false) is set.
+   * call. A `local` one includes what this member has applied, and needs no other member.
+   * A member that is still joining fails with `E_NOT_READY`, unless `evenIfJoining` (default: false) is set.
    */
-  capture?(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining?: boolean): void;
+  capture(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining?: boolean): void;
   /**
    * Subscribes to the events of all commands, in log order, as this member applies them. Returns a function that unsubscribes.
    * `onGap` is called in place of the commands that a snapshot skips, and after `imposeState`; the subscription continues. Without
    * `onGap`, its error is thrown as an uncaught exception.
    */
   subscribe(listener: EventListener, onGap?: GapListener): () => void;
-  /** The hooks that `@quorate/member` uses. Every replica from `createReplica` has them. */
-  readonly hooks?: ReplicaHooks;
+  /** The hooks that `@quorate/member` uses. */
+  readonly hooks: ReplicaHooks;
   /** Returns the member's current status. */
   status(): ReplicaStatus;
   /** Returns the queue sizes, which are the part of the status that is cheap enough to read in every turn. */
   queues(): ReplicaQueues;
   /** Asks the core to transfer leadership to another voter. It does nothing unless this member is the leader. */
   transfer(to: MemberId): void;
-  /** The callback form of `transferLeadership`. Every replica from `createReplica` has this method. */
-  moveLeader?(move: LeaderMove, deadlineMs: number, done: LeaderMoved): void;
+  /** The callback form of `transferLeadership`. */
+  moveLeader(move: LeaderMove, deadlineMs: number, done: LeaderMoved): void;
   /** Lists or changes the cluster's members, and may be called on any member. `memberCalls` wraps it in promises. */
   changeMembers(request: MemberRequest, deadlineMs: number, done: MembersDone): void;
   /**

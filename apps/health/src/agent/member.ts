@@ -14,7 +14,7 @@ export interface Member {
   /** The most HTTP and TCP probes that are open at a time. Default: 256. */
   readonly maxProbes?: number | undefined;
   readonly machine: HealthStateMachine;
-  readonly replica: Pick<Replica, 'submit' | 'query' | 'status' | 'transfer' | 'hooks'>;
+  readonly replica: Pick<Replica, 'submit' | 'query' | 'status' | 'transfer'> & Partial<Pick<Replica, 'hooks'>>;
   readonly host: Pick<Host, 'monotonicMs' | 'at' | 'random' | 'endOfTurn'>;
   readonly logger: Readonly<Record<'info' | 'warn', (text: string, fields?: Readonly<Record<string, string | number>>) => void>>;
 }

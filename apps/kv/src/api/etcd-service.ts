@@ -295,7 +295,7 @@ export class EtcdService implements ApiContext {
     if (now - this.termReadMs < termAgeMs) return;
     this.termReadMs = now;
     const { replica } = this.options;
-    this.header.setTerm((replica.hooks?.outline?.() ?? replica.status()).role?.epoch.round ?? 0);
+    this.header.setTerm((replica.hooks?.outline() ?? replica.status()).role?.epoch.round ?? 0);
   }
 }
 

@@ -16,7 +16,7 @@ const warningFraction = 0.9;
 
 /** The parts of the member that the announcer uses. */
 export interface AnnouncerOptions {
-  readonly replica: Pick<Replica, 'submit' | 'status' | 'subscribe' | 'hooks'>;
+  readonly replica: Pick<Replica, 'submit' | 'status' | 'subscribe'> & Partial<Pick<Replica, 'hooks'>>;
   /** Returns the current memory usage. It is a function because installing a snapshot replaces that object. */
   readonly usage: () => MemoryUsage;
   readonly host: Pick<Host, 'monotonicMs' | 'at' | 'endOfTurn'>;
@@ -69,7 +69,7 @@ export class LimitAnnouncer {
   };
 
   private hasDiskChanged(): boolean {
-    return (this.options.replica.hooks?.disk?.isFull === true) !== (this.diskLimitBytes !== undefined);
+    return (this.options.replica.hooks?.disk.isFull === true) !== (this.diskLimitBytes !== undefined);
   }
 
   private announce(): void {

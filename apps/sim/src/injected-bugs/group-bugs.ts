@@ -115,7 +115,7 @@ export const groupBugs: readonly KnownBug[] = [
           const voters = members.map(({ id }) => id);
           return { ...rest, config: { ...config, members, voters, learners: [] } };
         };
-        Object.assign(replica.hooks ?? {}, { outline });
+        Object.assign(replica.hooks, { outline });
         return replica;
       },
     },

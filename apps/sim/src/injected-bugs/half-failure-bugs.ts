@@ -35,6 +35,6 @@ export const halfFailureBugs: readonly KnownBug[] = [
       seconds: 2,
       change,
     },
-    { node: ({ directoryReplica }) => void Object.assign(directoryReplica.hooks?.diskStall ?? {}, { report: () => undefined }) },
+    { node: ({ directoryReplica }) => void Object.assign(directoryReplica.hooks.diskStall, { report: () => undefined }) },
   ),
 ];

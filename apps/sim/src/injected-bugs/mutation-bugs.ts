@@ -97,12 +97,12 @@ const unfencedTask: KnownBug = {
   plants: () => ({}),
   service: mutationsUnderTest({
     replica({ hooks }) {
-      const execute = hooks?.execute?.bind(hooks);
+      const execute = hooks.execute.bind(hooks);
       const unfenced: typeof execute = (command, deadlineMs, options, done) => {
-        execute?.(command, deadlineMs, options?.signal === undefined ? options : undefined, done);
+        execute(command, deadlineMs, options?.signal === undefined ? options : undefined, done);
         return () => undefined;
       };
-      Object.assign(hooks ?? {}, { execute: unfenced });
+      Object.assign(hooks, { execute: unfenced });
     },
   }),
   seconds: 3,
@@ -120,9 +120,9 @@ const unreportedSnapshot: KnownBug = {
   plants: () => ({}),
   service: mutationsUnderTest({
     replica({ hooks }) {
-      const observe = hooks?.observe.bind(hooks);
-      const deaf: typeof observe = (observer) => observe?.(Object.assign(observer, { restored: () => undefined }));
-      Object.assign(hooks ?? {}, { observe: deaf });
+      const observe = hooks.observe.bind(hooks);
+      const deaf: typeof observe = (observer) => observe(Object.assign(observer, { restored: () => undefined }));
+      Object.assign(hooks, { observe: deaf });
     },
   }),
   change: (plan) =>

@@ -66,7 +66,7 @@ export async function openListMember({ options, engine, isPlain, call }: Launch)
       if (isPlain && consistency === 'local') return plain.read((all) => [...all], { ...call, consistency });
       if (isPlain) return member.snapshot(call).then(list.read);
       const deadlineMs = (options as MemberOptions<never>).host.monotonicMs() + call.timeoutMs;
-      const saved = await toPromise<CapturedState>((done) => member.capture?.(consistency, deadlineMs, done), false, undefined);
+      const saved = await toPromise<CapturedState>((done) => member.capture(consistency, deadlineMs, done), false, undefined);
       try {
         let text = '';
         for (let chunk = saved.next(4096); chunk !== undefined; chunk = saved.next(4096)) text += decodeText(chunk);

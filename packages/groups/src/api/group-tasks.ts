@@ -83,7 +83,7 @@ export class GroupTasks {
     follower.unlisten?.();
     follower.listener(undefined);
     follower.hosted = hosted;
-    follower.unlisten = hosted.replica?.hooks?.onTenure((token, fence) =>
+    follower.unlisten = hosted.replica?.hooks.onTenure((token, fence) =>
       follower.listener(token, (signal) => {
         fence?.(signal);
         this.leaders.set(signal, hosted);

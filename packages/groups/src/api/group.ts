@@ -128,7 +128,7 @@ export function groupHandle(
       if (refusal !== undefined) return done(refusal, undefined);
       withdraw =
         leader?.description.name === name && leader.description.machine === machine
-          ? leader.replica?.hooks?.execute?.(command, deadlineMs, options, done)
+          ? leader.replica?.hooks.execute(command, deadlineMs, options, done)
           : router.submit(name, machine, command, deadlineMs, done, options);
     };
     return toPromise(begin, true, options, () => withdraw?.());

@@ -23,7 +23,7 @@ export class CutOffReplicas {
    */
   stateOf(hosted: HostedReplica): 'linked' | 'suspected' | 'cut-off' {
     const { directory, network, self, electionTimeoutMs } = this.context;
-    if (hosted.replica?.hooks?.diskStall?.isStalled === true) return 'cut-off';
+    if (hosted.replica?.hooks.diskStall.isStalled === true) return 'cut-off';
     const leaderlessMs = this.leaderlessMs(hosted);
     if (leaderlessMs === undefined) return 'linked';
     const others = directory.groups.get(hosted.description.group)?.replicas.filter(({ node }) => node !== self) ?? [];

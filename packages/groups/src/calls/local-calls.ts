@@ -60,7 +60,7 @@ export class LocalCalls {
     options?: ExecuteOptions,
   ): (() => void) | undefined {
     const { slices, context } = this;
-    if (options !== undefined) return replica?.hooks?.execute?.(bytes, deadlineMs, options, done);
+    if (options !== undefined) return replica?.hooks.execute(bytes, deadlineMs, options, done);
     if (operation === 'command') replica?.submit(bytes, deadlineMs, done, isUrgent(machine, bytes));
     else if (!(
       replica?.hooks &&

@@ -171,8 +171,8 @@ export class Router {
     const { directory, directoryReplica, replicas } = this.context;
     if (this.stopping?.isOver === true) return this.end(call, stopped());
     if (call.options?.signal?.aborted === true) return this.end(call, refused('E_ABORTED', 'the caller stopped waiting.'));
-    const diskStall = directoryReplica.hooks?.diskStall;
-    if (call.operation !== 'local' && diskStall?.isStalled === true) return this.end(call, stalled(diskStall.lacksJournal));
+    const diskStall = directoryReplica.hooks.diskStall;
+    if (call.operation !== 'local' && diskStall.isStalled) return this.end(call, stalled(diskStall.lacksJournal));
     if (!replicas.isOpen) return this.retry(call, 'this node is starting');
     const group = directory.named(call.name);
     if (group === undefined || group.machine !== (call.machine ?? group.machine)) return this.lookUp(call, group);
@@ -283,7 +283,7 @@ export class Router {
       call.attempts += 1;
       return;
     }
-    const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in listGroups.${directoryReplica.hooks?.linkCauses?.describe() ?? ''}`;
+    const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in listGroups.${directoryReplica.hooks.linkCauses.describe()}`;
     this.end(call, refused(obstacle === reachesNoLeader ? 'E_NO_LEADER' : 'E_UNAVAILABLE', text));
   }
 }

@@ -23,7 +23,7 @@ export function changeVoters(
   done: (error: ConsensusError | undefined) => void,
 ): void {
   const stays = voters.includes(self);
-  if (!stays && successor !== undefined) return replica.moveLeader?.({ to: successor }, deadlineMs, done);
+  if (!stays && successor !== undefined) return replica.moveLeader({ to: successor }, deadlineMs, done);
   const next = stays ? voters : [...voters, self];
   const change = { voters: next, learners: learners.filter((id) => !next.includes(id)), expectedConfigId: config.id };
   return replica.changeMembers({ do: 'reconfigure', ...change }, deadlineMs, done);

@@ -58,11 +58,11 @@ export class Controller {
     requests.serve<null, Report>('status', (_body, reply) => reply(this.reporter.report()));
     requests.serve<readonly Transfer[], null>('transfer', (transfers, reply) => {
       const deadlineMs = host.monotonicMs() + 2 * context.electionTimeoutMs;
-      for (const [group, to] of transfers) replicas.of(group)?.replica?.moveLeader?.({ to }, deadlineMs, () => {});
+      for (const [group, to] of transfers) replicas.of(group)?.replica?.moveLeader({ to }, deadlineMs, () => {});
       reply(null);
     });
     const { role, config } = directoryReplica.status();
-    if (config.id === 0 && config.voters[0] === context.self) directoryReplica.hooks?.campaign();
+    if (config.id === 0 && config.voters[0] === context.self) directoryReplica.hooks.campaign();
     if (role !== undefined) this.onRole(role);
   }
 
@@ -90,10 +90,10 @@ export class Controller {
   private onReplicaEvent(hosted: HostedReplica, event: HostedEvent): void {
     const { type } = event;
     const { group } = hosted.description;
-    const directoryStall = this.context.directoryReplica.hooks?.diskStall;
+    const directoryStall = this.context.directoryReplica.hooks.diskStall;
     // The directory may have nothing to write, and the node's connections end only with its links.
-    if (type === 'started' && directoryStall !== undefined)
-      hosted.replica?.hooks?.diskStall?.delegate(directoryStall, isPartitionMachineKey(hosted.description.machine));
+    if (type === 'started')
+      hosted.replica?.hooks.diskStall.delegate(directoryStall, isPartitionMachineKey(hosted.description.machine));
     if (type === 'started' || type === 'role' || type === 'config') this.mover.check(group);
     if (event.type === 'snapshot' && event.stage === 'failed') this.journalLimits.onSnapshotFailed(hosted);
     // The placer weighs groups in whole MiB, and every report makes it run.

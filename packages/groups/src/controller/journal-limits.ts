@@ -20,7 +20,7 @@ export class JournalLimits {
     this.context = context;
     this.alarm = new Alarm(host, () => this.renew());
     requests.serve<readonly [GroupId, number], null>('limit-commands', ([group, bytes], reply) => {
-      replicas.of(group)?.replica?.hooks?.disk?.limitCommands(bytes, host.monotonicMs() + 2 * electionTimeoutMs);
+      replicas.of(group)?.replica?.hooks.disk.limitCommands(bytes, host.monotonicMs() + 2 * electionTimeoutMs);
       reply(null);
     });
   }
@@ -38,7 +38,7 @@ export class JournalLimits {
     const { requests, host, electionTimeoutMs } = this.context;
     for (const hosted of this.failing) {
       const { leaderNode, isLeader, description } = hosted;
-      const disk = hosted.replica?.hooks?.disk;
+      const disk = hosted.replica?.hooks.disk;
       if (hosted.state !== 'running' || disk?.isFailing !== true) this.failing.delete(hosted);
       else if (leaderNode !== undefined && !isLeader && Number.isFinite(disk.journalLimit)) {
         // The next renewal makes up for a request that fails.

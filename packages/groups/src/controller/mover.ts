@@ -7,7 +7,6 @@ import type { GroupRecord, PlacedReplica } from '../directory/records.ts';
 import { replicaUrl } from '../identifiers.ts';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
-import { outlineOf } from '../replicas/hosted-replica.ts';
 import { changeVoters, futureVoters, isChanging, sameMembers } from './change-voters.ts';
 
 /** A move that finds no room so often is given up, because the group cannot be healed while it lasts. */
@@ -67,7 +66,7 @@ export class Mover {
       const [hosted, record] = [replicas.of(group), directory.groups.get(group)];
       if (hosted?.replica === undefined || !hosted.isLeader || record === undefined) return [];
       const { member, replica } = hosted;
-      const { config } = outlineOf(replica);
+      const { config } = replica.hooks.outline();
       // Another event follows both the genesis and a joint configuration.
       return config.id === 0 || config.next !== undefined || isSettled(record, config) ? [] : { group, member, replica, config };
     });

@@ -232,7 +232,7 @@ export class PlacementTask {
       this.alarm.setIn(error === undefined ? 0 : electionTimeoutMs);
     };
     this.isChangingDirectory = true;
-    if (step.type === 'transfer') return directoryReplica.moveLeader?.({ to: step.to }, deadlineMs, done);
+    if (step.type === 'transfer') return directoryReplica.moveLeader({ to: step.to }, deadlineMs, done);
     // A repair stays pending, because the old id cannot return.
     const voters = (step.type === 'cancel' ? config.voters : step.nodes).map((id) => successorOf(config, id) ?? id);
     const learners = config.members.filter(({ becomes }) => becomes?.leaves !== true).map(({ id }) => id);

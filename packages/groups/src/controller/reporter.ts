@@ -3,7 +3,6 @@ import type { Epoch, MemberId } from '@quorate/interface';
 import { Alarm } from '@quorate/interface/internal';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
-import { outlineOf } from '../replicas/hosted-replica.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';
 import { LentLeaders, type SlownessReport } from './lent-leaders.ts';
 
@@ -33,16 +32,16 @@ export function reportOf(context: ControlContext, changed?: Iterable<HostedRepli
   return {
     isFull: changed === undefined,
     ...(stuck.length > 0 && { stuck }),
-    leaders: hosted.filter(leads).map(({ member, replica }) => [member, replica ? outlineOf(replica).snapshot.bytes : 0]),
+    leaders: hosted.filter(leads).map(({ member, replica }) => [member, replica ? replica.hooks.outline().snapshot.bytes : 0]),
     failed: members(({ needsReplacing }) => needsReplacing),
     others: changed === undefined ? [] : members((one) => !leads(one) && !one.needsReplacing),
-    reachable: outlineOf(directoryReplica).config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
+    reachable: directoryReplica.hooks.outline().config.members.flatMap(({ id }) => (network.isUp(id) ? id : [])),
   };
 }
 
 function stuckEntry({ member, replica, state }: HostedReplica): NonNullable<Report['stuck']> {
-  if (state === 'running' && replica?.hooks?.stateProblem?.() !== undefined) return [[member, 'state']];
-  const disk = state === 'running' ? replica?.hooks?.disk : undefined;
+  if (state === 'running' && replica?.hooks.stateProblem() !== undefined) return [[member, 'state']];
+  const disk = state === 'running' ? replica?.hooks.disk : undefined;
   disk?.update();
   if (disk?.isFull === true) return [[member, 'disk']];
   return disk?.isFailing === true ? [[member, 'snapshot']] : [];

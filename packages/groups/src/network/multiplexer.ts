@@ -269,7 +269,7 @@ class Multiplexer implements NodeNetwork, TransportHub, ConnectionOwner, Connect
     connection.beatsWithoutDirectory = undefined;
     if (connection.isAdmitted) return;
     connection.isAdmitted = true;
-    connection.onMark = this.directory?.hooks?.marksOf?.(connection.node);
+    connection.onMark = this.directory?.hooks.marksOf(connection.node);
     connection.signal(recordKinds.ready, 0);
     this.ready(connection);
   }

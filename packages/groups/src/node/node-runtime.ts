@@ -147,7 +147,7 @@ class Runtime implements NodeRuntime {
       timer.cancel();
       replicas.open();
     };
-    directoryReplica.hooks?.confirm(() => {
+    directoryReplica.hooks.confirm(() => {
       const { voters, learners } = directoryReplica.status().config;
       // The only voter confirms itself before any peer could report a stale data directory. A local read waits for that check.
       if (voters.length === 1 && learners.length > 0) directoryReplica.query(new Uint8Array(0), 'local', Infinity, open);

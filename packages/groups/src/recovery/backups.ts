@@ -164,7 +164,7 @@ export class Backups {
   ): void {
     const { replicas, host, clusterId, incarnation } = this.context;
     const { replica, machine } = replicas.of(group) ?? {};
-    if (replica?.capture === undefined || machine === undefined)
+    if (replica === undefined || machine === undefined)
       return reply(refusal('E_NOT_READY', 'the replica has stopped. Try again.'));
     if (this.sessions.size >= maxSessions) return reply(overloaded());
     return replica.capture(consistency, host.monotonicMs() + timeoutMs, (error, state) => {

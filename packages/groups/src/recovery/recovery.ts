@@ -50,9 +50,7 @@ export class GroupRecovery {
     const objection = (): ConsensusError | undefined => {
       if (until.isCanceled?.() === true) return refusal('E_ABORTED', 'the caller stopped waiting.');
       if (isPartitionName(group.name)) return refusal(partitionOnly.code, partitionOnly.text);
-      const obstacle = hasRetention(backup.commandIds ?? [])
-        ? directoryReplica.hooks?.featureObstacle?.('idRetention')
-        : undefined;
+      const obstacle = hasRetention(backup.commandIds ?? []) ? directoryReplica.hooks.featureObstacle('idRetention') : undefined;
       if (obstacle !== undefined) return refusal('E_VERSION', `the backup has command ids, but ${obstacle}`);
       if (directory.named(group.name) === undefined) return undefined;
       return refusal(

@@ -106,7 +106,7 @@ export class Revival {
     const { directory, replicas, host, options } = this.context;
     const [group, hosted] = [directory.groups.get(id), replicas.of(id)];
     const replica = hosted?.member === member ? hosted.replica : undefined;
-    if (group === undefined || hosted === undefined || replica?.capture === undefined) return reply(replaced());
+    if (group === undefined || hosted === undefined || replica === undefined) return reply(replaced());
     const { name, machine, placement } = group;
     const captured: CaptureDone = (error, state) => {
       if (state === undefined) return reply(error ?? replaced());

@@ -112,7 +112,7 @@ export function serveCensus(context: ControlContext): void {
       return replica.query(barrierRequest, 'linearizable', deadlineMs, (error) =>
         error === undefined ? reply({ ...known, hasQuorum: true }) : describeLog(),
       );
-    return replica.capture?.('linearizable', deadlineMs, (_error, state) => {
+    return replica.capture('linearizable', deadlineMs, (_error, state) => {
       state?.close();
       return state === undefined ? describeLog() : reply({ ...known, hasQuorum: true });
     });

@@ -4,7 +4,7 @@ import type { ConsensusError, Failure, MemberId, StateMachine, Storage } from '@
 import { splitCode } from '@quorate/interface/internal';
 import { callEngine, warnOfHang } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
-import type { Replica, ReplicaEvent, ReplicaHooks, ReplicaOptions, StopOptions } from '@quorate/replica';
+import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { engineKey } from '@quorate/replica/internal';
 import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import { parseReplicaUrl, replicaUrl } from '../identifiers.ts';
@@ -70,14 +70,14 @@ export class HostedReplica {
    * quorum. Those of other groups are left to the operator, who can impose any of the states.
    */
   get needsReplacing(): boolean {
-    const { wrong = [], healthy = [] } = this.replica?.hooks?.standing ?? {};
+    const { wrong = [], healthy = [] } = this.replica?.hooks.standing ?? {};
     const isFirstWrong = this.state === 'running' && wrong[0] === this.member && healthy.length > 0;
     return this.state === 'failed' || (isFirstWrong && isPartitionMachineKey(this.description.machine));
   }
 
   /** Returns the error for all calls but local reads, while this replica's state is known to be wrong. */
   stateProblem(): ConsensusError | undefined {
-    return this.replica?.hooks?.stateProblem?.();
+    return this.replica?.hooks.stateProblem();
   }
 
   start(): void {
@@ -94,9 +94,8 @@ export class HostedReplica {
       return this.fail(failure('E_USAGE', `machines.${this.description.machine} is invalid: ${String(error)}`, 64));
     }
     this.releaseMemory = this.context.memory?.add(this.description.group, this.replica);
-    const standing = this.replica.hooks?.standing;
-    if (standing !== undefined) standing.onChange = () => this.onStanding();
-    if (this.isFirstLeader) this.replica.hooks?.campaign();
+    this.replica.hooks.standing.onChange = () => this.onStanding();
+    if (this.isFirstLeader) this.replica.hooks.campaign();
     return this.replica.start((problem) => {
       if (problem !== undefined) return this.fail(problem);
       if (this.state !== 'starting') return undefined;
@@ -181,10 +180,10 @@ export class HostedReplica {
       peerUrls: [replicaUrl(context.self, member)],
       newMemberId: idInUrl,
       newDiskId: 'node',
-      peerProgress: () => context.directoryReplica.hooks?.takePeerProgress?.() ?? [],
+      peerProgress: () => context.directoryReplica.hooks.takePeerProgress(),
       versionLimit: (isLinked) => this.versionLimit.get(isLinked),
       // A replica of this group may move to any node.
-      featureObstacle: (feature) => context.directoryReplica.hooks?.featureObstacle?.(feature),
+      featureObstacle: (feature) => context.directoryReplica.hooks.featureObstacle(feature),
       graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
       scrubIntervalMs: options.scrubIntervalMs,
@@ -212,26 +211,21 @@ export class HostedReplica {
 
   private onStanding(): void {
     const { hooks } = this.replica ?? {};
-    const expectsCopy = (hooks?.standing?.wrong.length ?? 0) > 0 && isPartitionMachineKey(this.description.machine);
+    const expectsCopy = (hooks?.standing.wrong.length ?? 0) > 0 && isPartitionMachineKey(this.description.machine);
     // A replacement must not replay the log, because its code may be what has changed. A snapshot that fails logs its own error.
-    if (expectsCopy && this.stateProblem() === undefined) hooks?.snapshot?.(Number.POSITIVE_INFINITY, () => {});
+    if (expectsCopy && this.stateProblem() === undefined) hooks?.snapshot(Number.POSITIVE_INFINITY, () => {});
     this.notify(this, { type: 'standing' });
   }
 
   private refresh(): void {
     if (this.replica === undefined) return;
-    const { config, role } = outlineOf(this.replica);
+    const { config, role } = this.replica.hooks.outline();
     const info = (id: MemberId | undefined) => config.members.find((member) => member.id === id);
     this.isLeader = role?.role === 'leader';
     this.leaderNode = parseReplicaUrl(info(role?.leader)?.peerUrls[0])?.node;
     if (!this.isLeader) this.formerLeaderNode = this.leaderNode ?? this.formerLeaderNode;
     this.staysVoter = config.voters.includes(this.member) && info(this.member)?.becomes === undefined;
   }
-}
-
-/** Returns the role, the configuration and the snapshot's size. A replica from the option `createReplica` may have no hooks. */
-export function outlineOf(replica: Replica): ReturnType<NonNullable<ReplicaHooks['outline']>> {
-  return replica.hooks?.outline?.() ?? replica.status();
 }
 
 /** The directory chooses the ids of new members, and passes them in their URLs. */

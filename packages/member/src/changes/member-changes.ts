@@ -65,7 +65,7 @@ export class MemberChanges implements ReplicaObserver {
 
   /** False while the member knows that its state is wrong. */
   get isReadable(): boolean {
-    return this.#parts.hooks.stateProblem?.() === undefined;
+    return this.#parts.hooks.stateProblem() === undefined;
   }
 
   /** Why the member has failed, if it has. */

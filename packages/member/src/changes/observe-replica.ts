@@ -26,7 +26,7 @@ export function observeReplica(
 ): Observers {
   const { hooks } = replica;
   const budget = userTimeOf(replica)?.budget;
-  invariant(hooks !== undefined && budget !== undefined, 'createReplica must supply the hooks');
+  invariant(budget !== undefined, 'a member has a replica from createReplica');
   const slices = new TimeSlices(budget, 'watchers');
   const tasks = new LeaderTasks(hooks);
   const format = machine === undefined ? machineEvents : plainEvents;

@@ -42,7 +42,7 @@ const stallMs = 60_000;
  * the replica's host, if that has another clock than the process.
  */
 export async function openBackup(
-  replica: Pick<Replica, 'capture' | 'status'>,
+  replica: Pick<Replica, 'status'> & Partial<Pick<Replica, 'capture'>>,
   options: BackupOptions & { readonly format?: BackupFormat } = {},
   nowMs: number = performance.now(),
 ): Promise<BackupStream> {

@@ -82,7 +82,7 @@ export async function recoverDirectory<T>(
   // is the moment to inspect the state.
   const start: Transport['start'] = (_handlers, done) => {
     const status = replica.status();
-    const commandIds = replica.hooks?.commandIds?.();
+    const commandIds = replica.hooks.commandIds();
     results.push(look({ clusterId, member: self, name, protocol: status.protocol ?? protocol, status, commandIds, repairs }));
     done();
   };

@@ -129,7 +129,7 @@ export class NodeEngine {
     const step = scrubSteps(store, () => host.random());
     const replicas = () => [...node.replicas.all()].flatMap(({ state, replica }) => (state === 'running' && replica) || []);
     const rankOf = ({ hooks }: Pick<typeof node.directoryReplica, 'hooks'>): number =>
-      hooks?.replaceRank?.() ?? Number.POSITIVE_INFINITY;
+      hooks?.replaceRank() ?? Number.POSITIVE_INFINITY;
     return new EngineScrub({
       host,
       intervalMs,
@@ -193,7 +193,7 @@ export class NodeEngine {
     if (!/no such file/iu.test(problem.text)) return journal.onFailure(problem);
     const decide = (): void => {
       this.failing = undefined;
-      if (this.shards?.node.directoryReplica.hooks?.diskStall?.lacksJournal === true) this.failed(problem);
+      if (this.shards?.node.directoryReplica.hooks.diskStall.lacksJournal === true) this.failed(problem);
       else journal.onFailure(problem);
     };
     if (this.store !== undefined) this.failing ??= host.at(host.monotonicMs() + proofMs, decide);

@@ -49,7 +49,7 @@ export class DiskReclaimer {
     const { deletedBytes } = machine;
     if (!this.isDue()) return;
     this.isBusy = true;
-    this.hosted.replica?.hooks?.snapshot?.(host.monotonicMs() + maxWaitTimeouts * electionTimeoutMs, (error) => {
+    this.hosted.replica?.hooks.snapshot(host.monotonicMs() + maxWaitTimeouts * electionTimeoutMs, (error) => {
       this.isBusy = false;
       // The replica logs why a snapshot has failed, and the next command leads to another attempt.
       if (error !== undefined) return;

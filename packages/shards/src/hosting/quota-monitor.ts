@@ -35,7 +35,7 @@ export class QuotaMonitor {
     const { replicas, directoryReplica } = this.context.node;
     const running = [...replicas.all()].filter(({ state }) => state === 'running').map(({ replica }) => replica);
     return [directoryReplica, ...running].some((replica) => {
-      const disk = replica?.hooks?.disk;
+      const disk = replica?.hooks.disk;
       disk?.update();
       return disk?.isFull === true;
     });

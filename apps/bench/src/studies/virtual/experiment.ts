@@ -199,7 +199,7 @@ export class Experiment {
       const { process, replica } = member;
       // The check below shows whether the transfer worked.
       if (cluster.leader !== member)
-        process?.input(() => replica?.moveLeader?.({ to: member.id }, process.host.monotonicMs() + waitMs, () => undefined));
+        process?.input(() => replica?.moveLeader({ to: member.id }, process.host.monotonicMs() + waitMs, () => undefined));
       this.advance(waitMs);
       if (this.leader(0) === member) return true;
     }

@@ -38,7 +38,7 @@ function handlersOf(name: string): Handlers<MemberRequests> {
   return {
     start: (start) => void runMember(start, state).then((code) => process.exit(code), reportFatal),
     place: (placed) => void (state.roundTripsMs = placed),
-    transfer: async (target) => void (await state.running?.replica.transferLeadership?.(target)),
+    transfer: async (target) => void (await state.running?.replica.transferLeadership(target)),
     report: () => report(state),
     whyNoFailover: () => state.noFailover ?? '',
     metrics: () => state.running?.metrics.render() ?? '',

@@ -146,7 +146,7 @@ class CheckRunner implements ChecksAgent {
       if (source.kind === 'ttl') run.dueMs = Math.min(run.dueMs, nowMs + this.#timeLeftMs(run.check, source.ttlMs));
       if (status === 'critical') {
         const { replica, machine } = this.#member;
-        const ageMs = replica.hooks?.ageMs?.(machine.state.timeline.ordinalOf(run.check.modifyIndex)) ?? 0;
+        const ageMs = replica.hooks?.ageMs(machine.state.timeline.ordinalOf(run.check.modifyIndex)) ?? 0;
         run.earlierMs = Math.max(0, ageMs - (nowMs - run.sinceMs));
         continue;
       }

@@ -231,8 +231,7 @@ export class MutationsWorkload implements CheckedWorkload {
       process.input(() => {
         const early = options === undefined ? this.bugs.earlyAnswer?.(member, command) : undefined;
         const [sent, receiver] = attemptOf(isLast);
-        if (early === undefined)
-          replica?.hooks?.execute?.(sent, process.host.monotonicMs() + this.timeoutMs(), options, receiver);
+        if (early === undefined) replica?.hooks.execute(sent, process.host.monotonicMs() + this.timeoutMs(), options, receiver);
         else done(undefined, early);
       });
     };

@@ -23,7 +23,7 @@ export function runLeaderTask({ record, host, replica: { hooks }, count }: BankP
       call.cancel?.();
     };
     signal.addEventListener('abort', onAbort);
-    call.cancel = hooks?.execute?.(payment.command, host.monotonicMs() + timeoutMs, { signal }, (error, reply) => {
+    call.cancel = hooks?.execute(payment.command, host.monotonicMs() + timeoutMs, { signal }, (error, reply) => {
       signal.removeEventListener('abort', onAbort);
       if (error === undefined) count('leader task paid');
       payment.done(error, reply);
