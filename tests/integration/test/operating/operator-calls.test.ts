@@ -62,12 +62,15 @@ describe.each(protocols)('%s', (_name, core) => {
     }));
 });
 
-test('a peer that is connected but silent is unreachable after the timeout', () =>
+test('peers() waits only for a peer that is connected but silent, and reports it as unreachable', () =>
   withMembers(raft as never, async (cluster) => {
     const transport = cluster.network.transport('memory://n3');
     await cluster.openFounder('n1');
     await cluster.openFounder('n2');
     await (await cluster.openFounder('n3', { transport })).execute(1, { timeoutMs: 30_000 });
+    const askedMs = cluster.host.monotonicMs();
+    expect(await cluster.at('n1').peers({ timeoutMs: 250 })).toMatchObject([{ reachable: true }, { reachable: true }]);
+    expect(cluster.host.monotonicMs() - askedMs).toBeLessThan(50);
     transport.send = () => true;
     const startMs = cluster.host.monotonicMs();
     expect(await cluster.at('n1').peers({ timeoutMs: 250 })).toMatchObject([{ reachable: true }, { reachable: false }]);
