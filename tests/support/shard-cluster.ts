@@ -2,7 +2,13 @@ import { resolveShardNodeOptions, startShardNode } from '../../packages/shards/s
 import type { PartitionState } from '../../packages/shards/src/partition/partition-state.ts';
 
 /** The option `start` of a `TestCluster` whose nodes have spaces. */
-export const start = (given: object): ReturnType<typeof startShardNode> => startShardNode(resolveShardNodeOptions(given));
+export const start = (given: object): ReturnType<typeof startShardNode> => startWith()(given);
+
+/** The same, for nodes that get a platform, as those of a service do. */
+export const startWith =
+  (platform?: Parameters<typeof startShardNode>[1]) =>
+  (given: object): ReturnType<typeof startShardNode> =>
+    startShardNode(resolveShardNodeOptions(given), platform);
 
 type Cluster = { readonly running: ReadonlyMap<string, Awaited<ReturnType<typeof start>>> };
 

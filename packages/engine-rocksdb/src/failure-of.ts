@@ -1,4 +1,4 @@
-import { failure, lostDataAdvice } from '@quorate/interface';
+import { failure, lostData, lostDataAdvice } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
 import { isError } from '@quorate/interface/internal';
 
@@ -18,5 +18,6 @@ export function failureOf(path: string, error: unknown): Failure {
   const text = isError(error) ? error.message : String(error);
   const found = causes.find(([pattern]) => pattern.test(text.replaceAll(path, '')));
   const [, code, advice, exit] = found ?? [undefined, 'E_DISK_IO', 'Check the disk, then restart.', 74];
-  return failure(code, `the database ${path} cannot be used (${text}). ${advice}`, exit);
+  const fact = `the database ${path} cannot be used (${text}).`;
+  return code === 'E_DATA_DAMAGED' ? lostData(code, fact) : failure(code, { fact, advice }, exit);
 }

@@ -18,3 +18,4 @@ export type { GroupInfo, NodeInfo, ReplicaInfo } from './admin/listings.ts';
 export type { GroupHealth } from './placement/placer/health.ts';
 export type { GroupBackupOptions, ReviveOptions } from './api/recovery-calls.ts';
 export type { RevivedGroup } from './recovery/revival.ts';
+export type { NodeTerms } from './node/node-terms.ts';

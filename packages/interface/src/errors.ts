@@ -1,4 +1,3 @@
-import { advice } from './advice/member-advice.ts';
 import { recognizeCopies } from './recognize-copies.ts';
 import type { MemberId } from './identifiers.ts';
 
@@ -84,6 +83,11 @@ export class ConsensusError extends Error {
   readonly outcome: Outcome;
   /** The leader at the time of the error, if one was known. */
   readonly leaderHint: MemberId | undefined;
+  /**
+   * Tells apart the causes of one code, at the member that has failed the call. `unconfirmed` is a read that no leader has confirmed in
+   * time, and `full-nodes` an `E_PLACEMENT` that the nodes could meet if they had room.
+   */
+  declare readonly reason?: 'unconfirmed' | 'full-nodes';
 
   constructor(code: ConsensusErrorCode, text: string, outcome: Outcome, leaderHint?: MemberId) {
     super(`${code}: ${text}`);
@@ -112,23 +116,59 @@ export interface Failure {
   readonly text: string;
   /** The code that the process should exit with. */
   readonly exit: ExitCode;
+  /** What is wrong, if the failure has that apart from its advice. `text` is then this, followed by `advice`. */
+  readonly fact?: string;
+  readonly advice?: string;
+  /**
+   * Lets the runtime replace `advice` by one that names the options of a program, or the flags of a service. A part knows neither. It is
+   * absent once that has happened.
+   */
+  readonly reason?: FailureReason;
+  /** What the advice for `reason` refers to. */
+  readonly fields?: Readonly<Record<string, string>>;
 }
 
 /**
- * The last sentence of an error that asks for a usable data directory. It tells the operator how to replace the member if there
- * is no such directory.
+ * The causes of failures for which the runtime has advice of its own.
+ *
+ * - `lost-data`: data is corrupt or missing.
+ * - `other-protocol`, `other-cluster`, `other-member`: the data was created with other settings. The field `owner` has its member's name.
+ * - `other-engine`: the data is in the engine of the field `engine`.
+ * - `unwritable-directory`: the data directory cannot be created.
+ * - `locked-by-self`, `locked-by-other`: this process or another one uses the data.
+ * - `missing-transport`: a transport's library cannot be loaded.
  */
-export const noDataAdvice: string = `If there is none, replace the member: ${advice.replaceMember.operator}, then ${advice.startEmpty.operator}.`;
+export type FailureReason =
+  | 'lost-data'
+  | 'other-protocol'
+  | 'other-cluster'
+  | 'other-member'
+  | 'other-engine'
+  | 'unwritable-directory'
+  | 'locked-by-self'
+  | 'locked-by-other'
+  | 'missing-transport';
 
 /**
- * The advice at the end of every error about lost or corrupt data. Only a copy made after the member last ran is safe, because an
- * earlier one lacks votes and entries that the member has acknowledged since.
+ * The advice of {@link lostData}. Only a copy made after the member last ran is safe, because an earlier one lacks votes and entries that
+ * the member has acknowledged since.
  */
-export const lostDataAdvice: string = `Start the member with a copy of its data directory that was made since it last ran. ${noDataAdvice}`;
+export const lostDataAdvice: string =
+  'Start the member with a copy of its data directory that was made since it last ran. If there is none, remove the member from the cluster, and add it again with an empty directory.';
 
-/** Creates a {@link Failure}. */
-export function failure(code: string, text: string, exit: ExitCode): Failure {
-  return { failure: true, code, text, exit };
+/** Creates a {@link Failure}. Pass `fact` and `advice` in place of a text, so that the runtime can give other advice. */
+export function failure(
+  code: string,
+  text: string | (Required<Pick<Failure, 'fact' | 'advice'>> & Pick<Failure, 'reason' | 'fields'>),
+  exit: ExitCode,
+): Failure {
+  if (typeof text === 'string') return { failure: true, code, text, exit };
+  return { failure: true, code, text: `${text.fact} ${text.advice}`, exit, ...text };
+}
+
+/** Creates the failure for corrupt or missing data, with the exit code 65. `fact` says in whole sentences what was found. */
+export function lostData(code: string, fact: string): Failure {
+  return failure(code, { fact, advice: lostDataAdvice, reason: 'lost-data' }, 65);
 }
 
 /** True if the value is a {@link Failure}. */

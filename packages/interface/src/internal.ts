@@ -1,13 +1,11 @@
 // Shared with the other packages of Quorate. Not for users: any release may change these names.
-export { advice, sharedStorageAdvice } from './advice/member-advice.ts';
-export { nodeAdvice, nodesKeepProtocol, placementAdvice, placementCauses } from './advice/node-advice.ts';
+export { advised, factOf, withAdvice } from './advice/advised.ts';
+export { type Advice, adviceFor, type Audience, nodesKeepProtocol } from './advice/member-advice.ts';
 export { splitCode, textOf } from './advice/split-code.ts';
-export { filled, translator } from './advice/translator.ts';
 export { defaultElectionTimeoutMs, scaledWaitMs } from './core/timeouts.ts';
 export { hasFixedLeader, hasQuorum, majority, quorumSize } from './core/voters-needed.ts';
 export { checkpointPrefix, isCheckpointId, isOwnSnapshotId } from './durable/checkpoint-id.ts';
 export { isError, isPromise } from './validation/any-realm.ts';
-export { invalidOptions } from './validation/options.ts';
 export { withoutPeers } from './storage/without-peers.ts';
 export { checkBatch, checkChunk, checkChunks, checkSnapshotMeta } from './validation/writes.ts';
 export { firstScrubDelayMs } from './storage/first-scrub.ts';
@@ -32,7 +30,6 @@ export {
   executeOptionNames,
   readOptionNames,
 } from './validation/option-names.ts';
-export { noDataAdvice } from './errors.ts';
 export { frameHead } from './network/frame.ts';
 export { reportedMethods } from './reads.ts';
 export {

@@ -60,8 +60,7 @@ export {
 export { splitUrls } from './connect.ts';
 export { closable } from './disposal.ts';
 export { emitWarning } from './errors/emit-warning.ts';
-export { errorOf, throwLater } from './errors/failures.ts';
-export { inOptionTerms } from './errors/option-terms.ts';
+export { errorOf, failureIn, throwLater } from './errors/failures.ts';
 export { type Counter, createMetrics, type Histogram, type MetricLabels, type Metrics, type MetricSample } from './metrics.ts';
 export { clusterOf, openUrlsOf, peerUrlOf, urlProblems, type UrlRules, urlRulesOf, usage } from './options/member-addresses.ts';
 export { isLoopback, isSecure, isWildcard, type MemberUrl, parseMemberUrl, peerSchemes } from './options/member-url.ts';

@@ -1,17 +1,9 @@
-import { argumentError, ConsensusError, invariant } from '@quorate/interface';
-import {
-  callOptionNames,
-  checkCallOptions,
-  checkOptionNames,
-  describeValue,
-  scaledWaitMs,
-  splitCode,
-} from '@quorate/interface/internal';
+import { argumentError, invariant } from '@quorate/interface';
+import { callOptionNames, checkCallOptions, checkOptionNames, describeValue, scaledWaitMs } from '@quorate/interface/internal';
 import type { Failure, Host } from '@quorate/interface';
 import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions, MemberContact, PeerStatus, Replica, SnapshotInfo } from '@quorate/replica';
 import { orThrow } from './errors/failures.ts';
-import { inOptionTerms } from './errors/option-terms.ts';
 import { memberSamples } from './member-samples.ts';
 import { createMetrics } from './metrics.ts';
 import { whenReady } from './when-ready.ts';
@@ -98,10 +90,7 @@ export function operatorCalls(
         throw argumentError(`the option "without" must be a list of names, got ${describeValue(without)}.`);
       const change = { to, without, isCanceled: () => options?.signal?.aborted === true };
       await toPromise<string>(
-        (done) =>
-          changeProtocol(change, host.monotonicMs() + timeoutMs, (error) =>
-            done(error && translated(error), error ? undefined : to),
-          ),
+        (done) => changeProtocol(change, host.monotonicMs() + timeoutMs, (error) => done(error, error ? undefined : to)),
         true,
         options,
       );
@@ -121,8 +110,4 @@ export async function imposeState({ hooks }: Replica, host: Host, options: CallO
   const deadlineMs = host.monotonicMs() + (checkOptionNames('imposeState', options)?.timeoutMs ?? snapshotMs);
   const isCanceled = (): boolean => options?.signal?.aborted === true;
   await toPromise((done) => hooks.imposeState?.(isCanceled, deadlineMs, (error) => done(error, undefined)), true, options);
-}
-
-function translated({ code, message, outcome, leaderHint }: ConsensusError): ConsensusError {
-  return new ConsensusError(code, inOptionTerms(splitCode(message).text), outcome, leaderHint);
 }

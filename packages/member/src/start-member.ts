@@ -6,14 +6,14 @@ import { defaultReplicaLimits } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
 import type { MemorySource, RepairCheck } from '@quorate/replica/internal';
+import type { Audience } from '@quorate/interface/internal';
 import type { MachineChecks } from './bootstrap/machine-checks.ts';
 import type { IdentityRequest } from './bootstrap/member-identity.ts';
 import { MemberStart } from './bootstrap/member-start.ts';
 import type { StartPlan } from './bootstrap/member-start.ts';
 import { observeReplica } from './changes/observe-replica.ts';
 import type { Observers } from './changes/observe-replica.ts';
-import { orThrow, throwLater } from './errors/failures.ts';
-import { inOptionTerms } from './errors/option-terms.ts';
+import { errorOf, orThrow, throwLater } from './errors/failures.ts';
 import { processWarnings } from './errors/process-warnings.ts';
 import { memberOf } from './member.ts';
 import type { Member } from './member.ts';
@@ -34,6 +34,8 @@ import type { StateMember } from './state/state-member.ts';
 /** What a package that builds on this one adds to the start of a member. */
 export interface Platform {
   readonly checks?: MachineChecks;
+  /** Default: `member`. */
+  readonly audience?: Audience;
   /** Default: the state has no memory limit. */
   readonly memory?: MemorySource | undefined;
   /** Default: the rules for a transport that the caller supplied. */
@@ -67,7 +69,7 @@ async function startMachine<M>(
   plain?: PlainMachine<object>,
 ): Promise<StartedMember> {
   const { host, core, transport, clientTransport, storage, token } = options;
-  const { checks, urlRules = urlRulesOf(transport, options.insecure) } = platform;
+  const { checks, audience = 'member', urlRules = urlRulesOf(transport, options.insecure) } = platform;
   const { cluster, own } = clusterOf(options, urlRules);
   checkExposure(options);
   const codec = codecOf(options);
@@ -75,7 +77,19 @@ async function startMachine<M>(
   const report = (text: string): void => onEvent({ type: 'log', level: 'warn', text, peer: undefined });
   const join = joinSettingsOf(options, own, stateMachine, urlRules);
   const joinTransport = joinTransportOf(options, join !== undefined, platform);
-  const request = { ...own, token, cluster, storage, host, checks, join, joinTransport, report, onMachineName: plain?.adoptName };
+  const request = {
+    ...own,
+    token,
+    cluster,
+    storage,
+    host,
+    checks,
+    join,
+    joinTransport,
+    report,
+    audience,
+    onMachineName: plain?.adoptName,
+  };
   let observers: Observers | undefined;
   const start: MemberStart<M> = new MemberStart({
     request,
@@ -88,7 +102,6 @@ async function startMachine<M>(
     machineFor: () => stateMachine,
     partsFor: () => ({ ...replicaSettingsOf(options, urlRules), codec, stateMachine, onEvent }),
     onCreated(replica) {
-      replica.hooks.linkCauses.translate = inOptionTerms;
       limitMemory(replica, platform.memory, host, { stateMachine });
       observers = observeReplica(replica, plain, host, options.limits?.clientBytes);
     },
@@ -96,7 +109,8 @@ async function startMachine<M>(
   const { selfRepair, electionTimeoutMs } = start;
   const started = await start.run();
   if (isFailure(started) && start.isPrepared) await selfRepair?.noteFailure(started);
-  const replica = orThrow(selfRepair === undefined ? withRepairAdvice(started) : started);
+  if (isFailure(started)) throw errorOf(selfRepair === undefined ? withRepairAdvice(started, audience) : started, audience);
+  const replica = started;
   invariant(observers !== undefined, 'a started replica has been created');
   const { changes } = observers;
   runningMachines().add(stateMachine);
@@ -166,22 +180,19 @@ export function protocolsOf(
   };
 }
 
-/** Returns the function that passes the replica's events to `onEvent` and `onFailure`, with advice that names options. */
+/** Returns the function that passes the replica's events to `onEvent` and `onFailure`. */
 function eventHandlerOf<M>(
   { host, onEvent = processWarnings(host), onFailure }: ResolvedOptions<M>,
   repairOf: () => SelfRepair | undefined,
 ): (event: ReplicaEvent) => void {
   return (event) => {
-    if (event.type !== 'fatal') {
-      onEvent(event.type === 'log' ? { ...event, text: inOptionTerms(event.text) } : event);
-      return;
-    }
-    const failure = { ...event.failure, text: inOptionTerms(event.failure.text) };
-    onEvent({ ...event, failure });
+    onEvent(event);
+    if (event.type !== 'fatal') return;
+    const { failure } = event;
     const report = (): void => (onFailure === undefined ? throwLater(host, failure) : onFailure(failure));
     const repair = repairOf();
     // The program may exit at once, so the damage is recorded first.
-    if (repair?.covers(failure) === true) void repair.noteFailure(event.failure).then(() => host.endOfTurn(report));
+    if (repair?.covers(failure) === true) void repair.noteFailure(failure).then(() => host.endOfTurn(report));
     else report();
   };
 }

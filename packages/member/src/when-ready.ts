@@ -3,7 +3,6 @@ import type { Host } from '@quorate/interface';
 import { checkOptionNames, scaledWaitMs, textOf } from '@quorate/interface/internal';
 import { barrierRequest, toPromise } from '@quorate/replica/internal';
 import type { CallOptions, Replica } from '@quorate/replica';
-import { inOptionTerms } from './errors/option-terms.ts';
 
 const readyMs = 30_000;
 /** A read is refused at once while a member starts, or while its disk is stalled. */
@@ -24,8 +23,9 @@ export function whenReady(
       const nextMs = host.monotonicMs() + retryMs;
       const isFinal = error.code === 'E_STOPPED' || replica.hooks.linkCauses.isRefused;
       if (!isFinal && nextMs < deadlineMs && options?.signal?.aborted !== true) return void host.at(nextMs, attempt);
-      const cause = textOf(error).replace(/^the deadline passed before the read could be confirmed/u, 'it has reached no leader');
-      return done(new ConsensusError(error.code, `this member is not ready: ${inOptionTerms(cause)}`, 'not-applied'), undefined);
+      const cause =
+        error.reason === 'unconfirmed' ? `it has reached no leader. ${replica.hooks.linkCauses.advice()}` : textOf(error);
+      return done(new ConsensusError(error.code, `this member is not ready: ${cause}`, 'not-applied'), undefined);
     };
     const attempt = (): void =>
       replica.query(barrierRequest, 'linearizable', Math.min(deadlineMs, host.monotonicMs() + 2 * electionTimeoutMs), answer);

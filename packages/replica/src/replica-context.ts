@@ -10,6 +10,8 @@ import type {
   Outcome,
   RoleChange,
 } from '@quorate/interface';
+import { adviceFor } from '@quorate/interface/internal';
+import type { Advice } from '@quorate/interface/internal';
 import { GuardedMachine } from './apply/guarded-machine.ts';
 import { DiskHealth, type DiskPeers } from './disk-health/disk-health.ts';
 import { newStanding, type Standing } from './divergence/standing.ts';
@@ -58,6 +60,7 @@ const nextStates: Readonly<Record<ReplicaState, readonly ReplicaState[]>> = {
 export class SharedState<M> {
   /** The core and its codec can change, so they are in `protocols`. */
   readonly options: Omit<ResolvedOptions<M>, 'core' | 'codec'>;
+  readonly advice: Advice;
   readonly counters: Required<ReplicaCounters> = newCounters();
   readonly protocols: Readonly<Protocols<M>>;
   readonly machine: Readonly<GuardedMachine<M>>;
@@ -98,6 +101,7 @@ export class SharedState<M> {
 
   constructor(options: ResolvedOptions<M>, wiring: MemberWiring) {
     this.options = options;
+    this.advice = adviceFor(options.audience);
     this.schedule = wiring.schedule;
     this.post = wiring.post;
     this.protocols = new Protocols(this, options);

@@ -28,7 +28,7 @@ export interface ReplicaHooks {
   /** Says why a member could not follow a feature that the option `featureObstacle` was called with. Undefined if there is no such member. */
   featureObstacle(feature: string): string | undefined;
   /** Says why peers are not connected. `isRefused` is true if no quorum can form until the settings of a member are corrected. */
-  readonly linkCauses: { describe(): string; readonly isRefused: boolean; translate: (text: string) => string };
+  readonly linkCauses: { describe(): string; advice(): string; readonly isRefused: boolean };
   /**
    * Calls `done` once this member has applied every command that was acknowledged before the call. It has no deadline, does not delay
    * a shutdown, and never calls `done` if the member stops first.

@@ -175,6 +175,11 @@ export interface ReplicaOptions<M> {
    * rarely miss an acknowledged write. Default: false, which replies slightly sooner.
    */
   readonly notifyFollowersFirst?: boolean;
+  /**
+   * Whose terms the advice in errors and log lines uses: the flags of a service (`operator`), or the options and calls of `openMember`
+   * (`member`) or `openNode` (`node`). Default: `operator`.
+   */
+  readonly audience?: 'operator' | 'member' | 'node' | undefined;
   /** If true, the core's trace is reported in `trace` events. Default: false. */
   readonly tracing?: boolean;
   /**
@@ -313,6 +318,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     limits: defaultReplicaLimits,
     readFrom: 'leader',
     notifyFollowersFirst: false,
+    audience: 'operator',
     tracing: false,
   },
   rules: {
@@ -363,6 +369,7 @@ const table: OptionTable<ResolvedOptions<never>> = {
     readFrom: { oneOf: ['leader', 'quorum'] },
     keepSlowLeader: { oneOf: [true, false] },
     notifyFollowersFirst: { oneOf: [true, false] },
+    audience: { oneOf: ['operator', 'member', 'node'] },
     tracing: { oneOf: [true, false] },
     onEvent: { type: 'function' },
   },

@@ -1,5 +1,5 @@
 import type { Failure } from '@quorate/interface';
-import { hasFixedLeader, scaledWaitMs } from '@quorate/interface/internal';
+import { advised, hasFixedLeader, scaledWaitMs } from '@quorate/interface/internal';
 import type { AppliedState } from './apply/applied-state.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { Uses } from './components.ts';
@@ -148,8 +148,9 @@ export class Shutdown<M> {
     else closeStorage();
   }
 
-  private finish(problem: Failure | undefined): void {
+  private finish(cause: Failure | undefined): void {
     const { member, startup } = this.parts;
+    const problem = cause && advised(cause, member.options.audience);
     member.become(problem === undefined ? 'stopped' : 'failed');
     startup.done(problem);
     if (problem === undefined) member.emit({ type: 'stopped' });

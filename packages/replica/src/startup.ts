@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { failure, isFailure, lostData } from '@quorate/interface';
 import type {
   Core,
   CoreKind,
@@ -158,7 +158,7 @@ export class Startup<M> {
     const { stateMachine, storage } = member.options;
     const log = { identity: member.identity as Identity, isOnNode: member.share !== undefined, stateMachine, recovered, hasFile };
     checkpoints.engine.open((found) => {
-      const head = engineStart(found, { ...log, sequence: storage.journal.sequence });
+      const head = engineStart(found, { ...log, sequence: storage.journal.sequence, audience: member.options.audience });
       if (isFailure(head)) throw new MemberStop(head);
       if (head === undefined) return this.restore(recovered.snapshot, hasFile);
       return this.accept(() => {
@@ -308,7 +308,7 @@ export class Startup<M> {
 
   private membersOpened(problem: TransportFailure | undefined): void {
     const { links, clientServer, receive } = this.parts;
-    if (problem !== undefined) throw new MemberStop(failure(problem.code, problem.text, 78));
+    if (problem !== undefined) throw new MemberStop({ ...problem, failure: true, exit: 78 });
     links.begin();
 
     const handlers = clientServer?.handlers((link, frame) => receive(-link, frame));
@@ -317,7 +317,7 @@ export class Startup<M> {
   }
 
   private clientsOpened(problem: TransportFailure | undefined): void {
-    if (problem !== undefined) throw new MemberStop(failure(problem.code, problem.text, 78));
+    if (problem !== undefined) throw new MemberStop({ ...problem, failure: true, exit: 78 });
     this.ready();
   }
 
@@ -348,6 +348,5 @@ const needsEngine = failure(
 );
 
 function missing(meta: SnapshotMeta): Failure {
-  const text = `snapshot ${meta.id}, which the journal continues from, is missing. ${lostDataAdvice}`;
-  return failure('E_SNAP_MISSING', text, 65);
+  return lostData('E_SNAP_MISSING', `snapshot ${meta.id}, which the journal continues from, is missing.`);
 }

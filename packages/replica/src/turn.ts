@@ -1,5 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure, LinkId } from '@quorate/interface';
+import { advised } from '@quorate/interface/internal';
 import type { Apply } from './apply/apply.ts';
 import type { Components } from './components.ts';
 import { ControlPlane } from './control-plane.ts';
@@ -332,9 +333,10 @@ export class Turn<M> {
    * Stops the member after a fatal error. It first stops the timer and the transports, so that nothing more is sent, and then
    * reports the failure. Commands in flight fail with the outcome `unknown`.
    */
-  private fail(problem: Failure): void {
+  private fail(cause: Failure): void {
     const { member, startup, shutdown } = this.parts;
     if (!member.alive) return;
+    const problem = advised(cause, member.options.audience);
     const starting = member.state === 'starting';
     member.become('failed');
     this.timer.cancel();

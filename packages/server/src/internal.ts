@@ -33,7 +33,6 @@ export { openSpaceBackup, restoreFrom, takeSnapshot } from './backup/node-backup
 export { summarize } from './backup/space-summary.ts';
 export { shardsOf } from './service/node-shards.ts';
 export type { SavedSpace, SpaceImage } from '@quorate/shards/internal';
-export { inEngineFlagTerms } from './service/in-engine-flag-terms.ts';
 export { openSalvage } from './salvage/open-salvage.ts';
 export { requestTimeoutOf } from './service/request-timeout.ts';
 export { protocolRequestForm, protocolRequestOf } from './api/protocol-request.ts';

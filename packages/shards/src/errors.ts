@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode } from '@quorate/interface';
-import type { Until } from '@quorate/groups/assembly';
+import type { NodeContext, Until } from '@quorate/groups/assembly';
 import { maxResultBytes, maxWrittenBytes } from './limits.ts';
 
 /** Receives either an error or a result. */
@@ -16,12 +16,12 @@ export function stopped(): ConsensusError {
 }
 
 /** Returns why a call gives up waiting for a key. */
-export function gaveUp({ isCanceled }: Until): ConsensusError {
+export function gaveUp({ isCanceled }: Until, { terms }: NodeContext): ConsensusError {
   if (isCanceled?.() === true) return notApplied('E_ABORTED', 'the caller stopped waiting.');
   const text = 'a key stayed locked by other transactions, or on its way to another partition, until the timeout.';
   return notApplied(
     'E_CONFLICT',
-    `${text} Try again. If that does not help, look for a partition without a quorum in listGroups.`,
+    `${text} Try again. If that does not help, look for a partition without a quorum in ${terms.groupList}.`,
   );
 }
 

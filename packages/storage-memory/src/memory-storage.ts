@@ -118,7 +118,10 @@ export class MemoryStorage implements Storage {
       return done(
         failure(
           'E_DATA_LOCKED',
-          'the in-memory disk (the option "medium") is in use by another open storage. Close that storage first, or call medium.crash().',
+          {
+            fact: 'the in-memory disk (the option "medium") is in use by another open storage.',
+            advice: 'Close that storage first, or call medium.crash().',
+          },
           78,
         ),
       );

@@ -3,7 +3,7 @@ import { appendFileSync, closeSync, existsSync, fsync, mkdirSync, openSync, rmSy
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { failure, lostDataAdvice } from '@quorate/interface';
+import { failure, lostData } from '@quorate/interface';
 import Sqlite from 'better-sqlite3';
 import { checkPages } from './check.mjs';
 import { Database, sync } from './database.mjs';
@@ -280,6 +280,6 @@ function failureOf(error, folder) {
   if (code === 'SQLITE_BUSY') return failure('E_DATA_LOCKED', `${what} Stop the other program that uses it.`, 78);
   if (/^(?:SQLITE_FULL|ENOSPC)/u.test(code))
     return failure('E_DISK_FULL', `${what} Free some space, then restart the member.`, 74);
-  if (/^SQLITE_(?:CORRUPT|NOTADB)/u.test(code)) return failure('E_DATA_DAMAGED', `${what} ${lostDataAdvice}`, 65);
+  if (/^SQLITE_(?:CORRUPT|NOTADB)/u.test(code)) return lostData('E_DATA_DAMAGED', what);
   return failure('E_DISK_IO', `${what} Remove the cause, then restart the member.`, 74);
 }

@@ -3,7 +3,7 @@ import { closeSync, existsSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { crc32 } from 'node:zlib';
-import { failure, lostDataAdvice } from '@quorate/interface';
+import { failure, lostData } from '@quorate/interface';
 import Sqlite from 'better-sqlite3';
 
 const schema = `
@@ -101,7 +101,7 @@ export class Database {
     const what = `${this.path}: ${message}`;
     if (code === 'SQLITE_BUSY') return failure('E_DATA_LOCKED', `${what}. Stop the other program that uses it.`, 78);
     if (code === 'SQLITE_FULL') return failure('E_DISK_FULL', `${what}. Free some space, then restart the member.`, 74);
-    if (/^SQLITE_(?:CORRUPT|NOTADB)/u.test(code)) return failure('E_DATA_DAMAGED', `${what}. ${lostDataAdvice}`, 65);
+    if (/^SQLITE_(?:CORRUPT|NOTADB)/u.test(code)) return lostData('E_DATA_DAMAGED', `${what}.`);
     return failure('E_DISK_IO', `${what}. Remove the cause, then restart the member.`, 74);
   }
 }

@@ -1,4 +1,4 @@
-import { failure, lostDataAdvice } from '@quorate/interface';
+import { failure, lostData } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
 import type { RecordEngine } from '@quorate/shards';
 import type { SimMedium } from '@quorate/simulator';
@@ -64,10 +64,10 @@ export function recordEngine({ volume, host, next, delayMs, mayChange }: EngineM
     open({ owner, mode }) {
       if (mode === 'create') volume.records ??= { owner, disk: new ModelDisk() };
       const { records } = volume;
-      if (records === undefined) return failure('E_DATA_OLD', `the database does not exist. ${lostDataAdvice}`, 65);
-      if (records.isCorrupt === true) return failure('E_DATA_DAMAGED', `the database is corrupt. ${lostDataAdvice}`, 65);
+      if (records === undefined) return lostData('E_DATA_OLD', 'the database does not exist.');
+      if (records.isCorrupt === true) return lostData('E_DATA_DAMAGED', 'the database is corrupt.');
       if (records.owner !== owner)
-        return failure('E_MEMBER_ID', `the database belongs to another data directory. ${lostDataAdvice}`, 78);
+        return { ...lostData('E_MEMBER_ID', 'the database belongs to another data directory.'), exit: 78 };
       const roomBytes = (): number => (isFull(medium) ? 0 : Number.POSITIVE_INFINITY);
       return { ...records.disk.open(held, next, delayMs / 4), roomBytes, reclaim() {}, stopWaiting() {} };
     },

@@ -1,14 +1,8 @@
 import { dirname, resolve } from 'node:path';
-import { encodeText } from '@quorate/interface';
-import {
-  deferSignals,
-  inEngineFlagTerms,
-  openSalvage,
-  readCommandFlags,
-  withNewFile,
-  withSpaceBackup,
-} from '@quorate/server/internal';
+import { encodeText, isFailure } from '@quorate/interface';
+import { deferSignals, openSalvage, readCommandFlags, withNewFile, withSpaceBackup } from '@quorate/server/internal';
 import { CommandError } from '@quorate/server/service';
+import { advised } from '@quorate/interface/internal';
 import { factsOf } from '../backup/examine-backup.ts';
 import { serviceName } from '../backup/service-name.ts';
 import { loadRocksdb } from '../storage/load-rocksdb.ts';
@@ -38,8 +32,8 @@ export async function salvageTables(path: string, argv: readonly string[], print
   let close: (() => void) | undefined;
   const report = await withNewFile(reportPath, (saveReport) =>
     withNewFile(path, async (save, partial) => {
-      const salvage = await openSalvage({ directories, records: recordKinds, engine }, dirname(path)).catch((error: Error) => {
-        throw Object.assign(error, { message: inEngineFlagTerms(error.message) });
+      const salvage = await openSalvage({ directories, records: recordKinds, engine }, dirname(path)).catch((error: unknown) => {
+        throw isFailure(error) ? new CommandError(error.code, advised(error, 'operator').text, error.exit) : error;
       });
       ({ close } = salvage);
       const found = tableReport(salvage);

@@ -8,6 +8,7 @@ import { commandBytes, recordKinds } from '../storage/record-kinds.ts';
 import { transferCommands } from '../transfer/commands.ts';
 import { openListener } from './open-listener.ts';
 import { checkFlags, keysFlag, settingsOf, tableFlags } from './table-flags.ts';
+import { tableTerms } from './table-terms.ts';
 
 /**
  * Defines the table service. By default it is one node that serves DynamoDB's API on `http://127.0.0.1:8000`.
@@ -36,6 +37,7 @@ export function tableService(): NodeServiceDefinition<typeof recordKinds> {
     commands: { ...backupCommands, ...transferCommands, salvage: salvageCommand },
     extraFlags: tableFlags,
     checkFlags,
+    terms: tableTerms,
     nodeOptions(flags) {
       const { place, sizes } = settingsOf(flags);
       return { ...place, ...sizes, records: recordKinds, limits: { commandBytes } };

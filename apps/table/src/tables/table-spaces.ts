@@ -40,7 +40,7 @@ export async function createTableSpace({ node, catalog }: CallContext, name: str
     if (hasCode(error, 'E_CHANGE_IN_PROGRESS')) throw inUse(`Table is being deleted: ${name}`);
     if (hasCode(error, 'E_TOO_LARGE'))
       throw new ApiError('LimitExceededException', 'The cluster has too many tables. Delete some first.');
-    throw hasCode(error, 'E_PLACEMENT') ? unmetPlacement(error.message) : error;
+    throw hasCode(error, 'E_PLACEMENT') ? unmetPlacement(error) : error;
   }
 }
 
@@ -71,7 +71,7 @@ export async function changeTable(
       );
       return { name, space, definition };
     } catch (error) {
-      if (hasCode(error, 'E_PLACEMENT')) throw unmetPlacement(error.message);
+      if (hasCode(error, 'E_PLACEMENT')) throw unmetPlacement(error);
       if (!hasCode(error, 'E_CONFLICT')) throw error;
     }
   } while (host.monotonicMs() < deadlineMs);

@@ -1,5 +1,6 @@
 import type { Placement } from '@quorate/groups';
-import { placementAdvice, placementCauses, splitCode, translator } from '@quorate/interface/internal';
+import { textOf } from '@quorate/interface/internal';
+import type { ConsensusError } from '@quorate/interface';
 import { ApiError, invalid, invalidParameter } from '../errors.ts';
 import type { Tag } from '../requests/table-requests.ts';
 import type { TableDefinition } from './definition.ts';
@@ -62,15 +63,7 @@ export function placementOf(tags: Tags): Placement {
   return placement;
 }
 
-/** Words the library's `E_PLACEMENT` for someone who has tags and flags, not options. */
-const inTermsOfTags = translator(
-  [...Object.values(placementAdvice), { node: placementCauses.regions, operator: `quorate:${placementCauses.regions}` }],
-  ['node'],
-  'operator',
-);
-
-export function unmetPlacement(message: string): ApiError {
-  const cause = splitCode(message).text;
-  const text = `The nodes cannot meet the placement of the table: ${inTermsOfTags(cause)}`;
-  return cause.includes(placementCauses.fullNodes) ? new ApiError('LimitExceededException', text) : invalid(text);
+export function unmetPlacement(error: ConsensusError): ApiError {
+  const text = `The nodes cannot meet the placement of the table: ${textOf(error)}`;
+  return error.reason === 'full-nodes' ? new ApiError('LimitExceededException', text) : invalid(text);
 }

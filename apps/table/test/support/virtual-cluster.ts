@@ -1,8 +1,9 @@
 import { onTestFinished } from 'vitest';
 import { TestCluster } from '../../../../tests/support/node-cluster.ts';
-import { start } from '../../../../tests/support/shard-cluster.ts';
+import { startWith } from '../../../../tests/support/shard-cluster.ts';
 import { startTableApi } from '../../src/api.ts';
 import { commandBytes, recordKinds } from '../../src/storage/record-kinds.ts';
+import { tableTerms } from '../../src/server/table-terms.ts';
 
 export { protocols } from '../../../../tests/support/node-cluster.ts';
 export { isSettled } from '../../../../tests/support/shard-cluster.ts';
@@ -12,7 +13,7 @@ export async function startTables({ options = {}, ...rest } = {}) {
   const limits = { commandBytes, peerQueueBytes: 4 * commandBytes };
   const cluster = await TestCluster.start({
     ...rest,
-    start,
+    start: startWith({ audience: 'operator', terms: tableTerms }),
     machines: {},
     options: { records: recordKinds, limits, ...options },
   });

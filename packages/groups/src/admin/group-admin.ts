@@ -133,9 +133,10 @@ export class GroupAdmin {
     if (group.replicas.some(({ node }) => node === to))
       return refusal('E_USAGE', `${move.to} has a replica of this group already. Choose another node.`);
     if (!isUp(context, to)) return refusal('E_UNAVAILABLE', `${move.to} is down. Start it, or choose another node.`);
-    if (context.directory.nodes.get(to)?.isFull === true) return refusal('E_PLACEMENT', describeFull([{ name: move.to }]));
+    if (context.directory.nodes.get(to)?.isFull === true)
+      return forFullNodes(refusal('E_PLACEMENT', describeFull([{ name: move.to }])));
     const chosen = [...kept.map(({ node }) => node), to];
-    const problem = votersProblem(group, chosen, nodesSeenBy(context), context.options.core.votersNeeded);
+    const problem = votersProblem(group, chosen, nodesSeenBy(context), context.options.core.votersNeeded, context.terms);
     if (problem !== undefined) return refusal('E_PLACEMENT', problem);
     return {
       do: 'move',
@@ -165,7 +166,7 @@ export class GroupAdmin {
     this.whenMet(group, until, fail, () => {
       const problem = this.roomProblem(group);
       if (problem === undefined) next();
-      else fail(refusal('E_PLACEMENT', problem));
+      else fail(forFullNodes(refusal('E_PLACEMENT', problem)));
     });
   }
 
@@ -183,10 +184,10 @@ export class GroupAdmin {
     fail: Finished,
     next: () => void,
   ): void {
-    const { directory, host, options, electionTimeoutMs } = this.context;
+    const { directory, host, options, terms, electionTimeoutMs } = this.context;
     const problemOf = (asked: Placement): string | undefined =>
-      placementProblem(asked, machine, directory.nodes.values(), options.core.votersNeeded) ??
-      unknownRegionProblem(asked, [...directory.nodes.values()]);
+      placementProblem(asked, machine, directory.nodes.values(), options.core.votersNeeded, terms) ??
+      unknownRegionProblem(asked, [...directory.nodes.values()], terms);
     const briefMs = Math.min(until.deadlineMs, (this.currentSinceMs ??= host.monotonicMs()) + 2 * electionTimeoutMs);
     const obstacle = (): (() => ConsensusError) | undefined => {
       const all = members(this.context);
@@ -210,9 +211,11 @@ export class GroupAdmin {
     const obstacle = (): ConsensusError => {
       const down = nodesSeenBy(this.context).flatMap(({ name, liveness }) => (liveness === 'up' ? [] : name));
       const group = directory.groups.get(id);
-      const cause = (group && this.roomProblem(group)) ?? (down.length > 0 && `these nodes are down: ${down.join(', ')}.`);
+      const lacksRoom = group && this.roomProblem(group);
+      const cause = lacksRoom ?? (down.length > 0 && `these nodes are down: ${down.join(', ')}.`);
       const text = `the group has been recorded but not placed yet${cause === false ? '.' : `, because ${cause}`} It will be placed as soon as possible; call dropGroup to prevent that.`;
-      return new ConsensusError(cause === false ? 'E_TIMEOUT' : 'E_PLACEMENT', text, 'unknown');
+      const error = new ConsensusError(cause === false ? 'E_TIMEOUT' : 'E_PLACEMENT', text, 'unknown');
+      return lacksRoom === undefined ? error : forFullNodes(error);
     };
     this.waits.add(
       until,
@@ -224,4 +227,8 @@ export class GroupAdmin {
 
 function gone(): ConsensusError {
   return new ConsensusError('E_NO_GROUP', 'the group has been dropped or replaced meanwhile.', 'unknown');
+}
+
+function forFullNodes(error: ConsensusError): ConsensusError {
+  return Object.assign(error, { reason: 'full-nodes' } as const);
 }

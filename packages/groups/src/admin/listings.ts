@@ -114,7 +114,7 @@ function groupsOf(context: ControlContext, seen: Observations): GroupInfo[] {
   const { directory, options } = context;
   const nodes = placerNodes(directory.nodes, (node) => (isUp(context, node) || seen.isReached(node) ? 'up' : 'down'));
   const known = new Map<NodeId | undefined, (typeof nodes)[number]>(nodes.map((node) => [node.id, node]));
-  const judge = healthJudge(nodes, options.core.votersNeeded);
+  const judge = healthJudge(nodes, options.core.votersNeeded, options.terms);
   const cuts = seen.cutLinks();
   const stalled = stalledNodes(context);
   const records = [...directory.groups.values()].filter(

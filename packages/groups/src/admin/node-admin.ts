@@ -1,6 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Config } from '@quorate/interface';
-import { nodeAdvice } from '@quorate/interface/internal';
 import type { MemberRequest } from '@quorate/replica';
 import { predecessorOf } from '@quorate/replica/internal';
 import type { Observations } from '../controller/observations.ts';
@@ -33,7 +32,7 @@ export class NodeAdmin {
     const awaitEmpty = (node: NodeId): void => {
       const wasUndone = (): boolean => directory.nodes.get(node)?.isDraining === false;
       const obstacle = (): ConsensusError => {
-        const text = `${name} still has ${this.loadOf(node)}. The drain continues in the background; ${nodeAdvice.followDrain.node} to end it.`;
+        const text = `${name} still has ${this.loadOf(node)}. The drain continues in the background; ${this.context.terms.followDrain} to end it.`;
         const full = [...directory.nodes.values()].filter(({ isFull, isDraining }) => isFull === true && !isDraining);
         return new ConsensusError('E_TIMEOUT', full.length === 0 ? text : `${text} ${describeFull(full)}`, 'unknown');
       };
@@ -75,7 +74,7 @@ export class NodeAdmin {
     const { context } = this;
     const { directory, self } = context;
     const obstacle = (): ConsensusError =>
-      new ConsensusError('E_TIMEOUT', `${name} is being removed. ${nodeAdvice.listNodes.node} to check.`, 'unknown');
+      new ConsensusError('E_TIMEOUT', `${name} is being removed. ${this.context.terms.listNodes} to check.`, 'unknown');
     const removeEach = ([node, ...rest]: readonly NodeId[]): void => {
       if (node === undefined) return done(undefined);
       const isGone = (config: Config): boolean => config.members.every(({ id }) => id !== node);
@@ -90,7 +89,7 @@ export class NodeAdmin {
         const isDrained = directory.nodes.get(node)?.isDraining !== false && this.replicasOn(node) === 0;
         if (!isDrained && (isUp(context, node) || seen.isReached(node)))
           return done(
-            refusal('E_USAGE', `${name} is running and has not been drained. ${nodeAdvice.drainFirst.node}, or stop it.`),
+            refusal('E_USAGE', `${name} is running and has not been drained. ${this.context.terms.drainFirst}, or stop it.`),
           );
         // A node in repair has two ids, and its replicas belong to the old one.
         const old = predecessorOf(context.directoryReplica.status().config, node);
@@ -155,13 +154,15 @@ export class NodeAdmin {
       .map((group) => this.describe(group))
       .join(', ');
     const more = lost.length > 3 ? ` and ${lost.length - 3} more` : '';
-    return `these groups have no running quorum without it, and might never have one again: ${names}${more}. Start the nodes that are down, and drain this one. If its data is lost, ${nodeAdvice.forceRemoval.node}`;
+    return `these groups have no running quorum without it, and might never have one again: ${names}${more}. Start the nodes that are down, and drain this one. If its data is lost, ${this.context.terms.forceRemoval}`;
   }
 
   /** A partition's own name does not tell an operator what it holds. */
   private describe({ name, partition }: GroupRecord): string {
     const space = partition && this.context.directory.spaces.get(partition.space);
-    return JSON.stringify(name) + (space === undefined ? '' : `${nodeAdvice.ofSpace.node}${JSON.stringify(space.name)}`);
+    return (
+      JSON.stringify(name) + (space === undefined ? '' : ` of the ${this.context.terms.space} ${JSON.stringify(space.name)}`)
+    );
   }
 
   private drainProblem(id: NodeId): string | undefined {
@@ -175,7 +176,9 @@ export class NodeAdmin {
       // A drain must not cost a group its redundancy merely because its placement leaves the number of replicas open.
       const asked = { replicas: (goal ?? replicas).length >= 3 ? 3 : 1, ...placement } as const;
       const key = JSON.stringify([machine, asked]);
-      const problem = checked.has(key) ? undefined : placementProblem(asked, machine, nodes, options.core.votersNeeded);
+      const problem = checked.has(key)
+        ? undefined
+        : placementProblem(asked, machine, nodes, options.core.votersNeeded, this.context.terms);
       if (problem !== undefined) return `for the group ${this.describe(group)}, ${problem}`;
       checked.add(key);
     }

@@ -13,6 +13,7 @@ import {
 } from '@quorate/member/internal';
 import type { Platform } from '@quorate/member/internal';
 import type { Replica } from '@quorate/replica';
+import type { Audience } from '@quorate/interface/internal';
 import { withinMemory } from '../limits/node-limits.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';
@@ -23,7 +24,7 @@ import { nodeOf } from './node.ts';
 import type { GroupNode } from './node.ts';
 import { factoriesOf, resolveNodeOptions } from './node-options.ts';
 import type { Machines, NodeOptions, ResolvedNodeOptions } from './node-options.ts';
-import { inNodeTerms } from './node-terms.ts';
+import type { NodeTerms } from '../node/node-terms.ts';
 
 /**
  * Opens a node from the parts that you give it: recovers its storage, connects to the other nodes, and starts its replicas. Resolves without
@@ -64,8 +65,11 @@ export interface StartedNode {
 }
 
 interface NodePlatform extends Platform {
-  /** Starts the directory's replica for a service, whose flags replace the options of a member. The advice in events then names flags. */
+  /** Starts the directory's replica for a service, whose flags replace the options of a member. */
   readonly startDirectory?: (parts: DirectoryParts) => Promise<Replica>;
+  /** Default: `node`. */
+  readonly audience?: Audience;
+  readonly terms?: NodeTerms | undefined;
 }
 
 /** Implements `openNode` for options that have been validated. No handle of a group can reach one of the `partitionMachines`. */
@@ -85,6 +89,7 @@ export async function startNode(
     onEvent = processWarnings(options.host),
     ...shared
   } = options;
+  const { audience = 'node', terms } = platform;
   const started: { tasks?: GroupTasks } = {};
   const runtime = createNodeRuntime({
     ...shared,
@@ -95,24 +100,23 @@ export async function startNode(
     healAfterMs,
     limits: withinMemory(limits, platform.memory?.limit.totalBytes),
     memory: platform.memory,
+    audience,
+    terms,
     onEvent: platform.startDirectory === undefined ? eventHandlerOf(onEvent) : onEvent,
   });
   const onFailure = (failure: Failure): void => {
     started.tasks?.close();
-    (options.onFailure ?? ((failed) => throwLater(options.host, failed)))(translated(failure));
+    (options.onFailure ?? ((failed) => throwLater(options.host, failed)))(failure);
   };
   const startAsMember = ({ checkRepair, ...parts }: DirectoryParts): Promise<Replica> =>
-    startMember({ ...shared, ...parts, compareStatesEvery: 0, onFailure }, { ...platform, memory: undefined, checkRepair }).then(
-      ({ replica }) => replica,
-      (error: unknown) => {
-        if (error instanceof Error) error.message = inNodeTerms(error.message);
-        throw error;
-      },
-    );
+    startMember(
+      { ...shared, ...parts, compareStatesEvery: 0, onFailure },
+      { ...platform, audience, memory: undefined, checkRepair },
+    ).then(({ replica }) => replica);
   const context = runtime.begin(await (platform.startDirectory ?? startAsMember)(runtime.directoryParts));
   if (isFailure(context)) {
     await new Promise((resolve) => runtime.stop({ handOver: false, deadlineMs: 0 }, resolve));
-    throw errorOf(context);
+    throw errorOf(context, audience);
   }
   started.tasks = new GroupTasks(context);
   const { urlRules = urlRulesOf(options.transport, options.insecure) } = platform;
@@ -120,16 +124,11 @@ export async function startNode(
   return { node: nodeOf({ runtime, context, tasks: started.tasks, machines, urlOf }), context };
 }
 
-function translated(failure: Failure): Failure {
-  return { ...failure, text: inNodeTerms(failure.text) };
-}
-
-/** Passes events to the program, with advice that names the calls of a node. An exception there must not reach the node's own code. */
+/** Passes events to the program. An exception there must not reach the node's own code. */
 function eventHandlerOf(onEvent: (event: NodeEvent) => void): (event: NodeEvent) => void {
   return (event) => {
     try {
-      if (event.type === 'log') onEvent({ ...event, text: inNodeTerms(event.text) });
-      else onEvent(event.type === 'fatal' ? { ...event, failure: translated(event.failure) } : event);
+      onEvent(event);
     } catch (error) {
       emitWarning(`onEvent threw ${String(error)}`);
     }

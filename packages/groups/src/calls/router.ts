@@ -283,7 +283,7 @@ export class Router {
       call.attempts += 1;
       return;
     }
-    const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in listGroups.${directoryReplica.hooks.linkCauses.describe()}`;
+    const text = `no replica of the group ${JSON.stringify(call.name)} took the call in time: ${obstacle.replace(/\.$/u, '')}. See its health in ${this.context.terms.groupList}.${directoryReplica.hooks.linkCauses.describe()}`;
     this.end(call, refused(obstacle === reachesNoLeader ? 'E_NO_LEADER' : 'E_UNAVAILABLE', text));
   }
 }

@@ -1,5 +1,5 @@
-import { filled, placementAdvice } from '@quorate/interface/internal';
 import type { GroupId } from '../identifiers.ts';
+import type { NodeTerms } from '../node/node-terms.ts';
 
 // The groups of spaces have names and machine keys of their own, which no other group may take.
 
@@ -30,7 +30,7 @@ export function optionOf(machine: string): readonly [option: 'machines' | 'recor
 }
 
 /** Names a machine for a message, as the program knows it. */
-export function describeMachine(machine: string): string {
+export function describeMachine(machine: string, terms: NodeTerms): string {
   const [option, key] = optionOf(machine);
-  return option === 'records' ? filled(placementAdvice.records.node, key) : `the machine "${key}"`;
+  return option === 'records' ? terms.records(key) : `the machine "${key}"`;
 }

@@ -7,10 +7,12 @@ import type { NodeId } from '../identifiers.ts';
 import type { NodeNetwork } from '../network/node-network.ts';
 import type { NodeRuntimeOptions, Protocol } from './runtime-options.ts';
 import type { NodeMemory } from '../limits/node-memory.ts';
+import type { NodeTerms } from './node-terms.ts';
 
 /** The parts of a running node that its replicas use. */
 export interface HostingContext {
   readonly options: NodeRuntimeOptions;
+  readonly terms: NodeTerms;
   /** The host of all parts and replicas. Its turns end with one flush of the network and one sync of the journal. */
   readonly host: Host;
   readonly self: NodeId;

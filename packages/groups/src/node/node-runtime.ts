@@ -20,6 +20,7 @@ import type { NodeContext } from './node-context.ts';
 import { repairCheck } from './repair-check.ts';
 import type { NodeRuntimeOptions } from './runtime-options.ts';
 import { NodeMemory } from '../limits/node-memory.ts';
+import { programTerms } from './node-terms.ts';
 
 /** The options of the directory's replica that the node supplies. */
 export type DirectoryParts = Pick<ReplicaOptions<unknown>, 'host' | 'transport' | 'storage' | 'stateMachine' | 'onEvent'> & {
@@ -98,6 +99,7 @@ class Runtime implements NodeRuntime {
     const shared = shareResources(options.limits);
     const base: HostingContext = {
       options,
+      terms: options.terms ?? programTerms,
       host,
       self: identity.member,
       incarnation: identity.incarnation,

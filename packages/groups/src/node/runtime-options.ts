@@ -1,9 +1,11 @@
 import type { CoreKind, Host, MessageCodec, SharedStorage, StateMachine, Transport } from '@quorate/interface';
 import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import type { MemorySource } from '@quorate/replica/internal';
+import type { Audience } from '@quorate/interface/internal';
 import type { NodeLimits } from '../limits/node-limits.ts';
 import type { Locality } from '../placement/placement.ts';
 import type { ReplicaDescription } from '../replicas/replica-description.ts';
+import type { NodeTerms } from './node-terms.ts';
 
 /** Creates the empty state machine of one replica. It is called once for each replica that a node starts. */
 export type MachineFactory = (group: { readonly name: string }) => StateMachine;
@@ -38,6 +40,10 @@ export interface NodeRuntimeOptions extends Protocol {
   /** Default: the states have no memory limit. */
   readonly memory?: MemorySource | undefined;
   readonly onEvent: (event: NodeEvent) => void;
+  /** Whose terms the advice of the replicas uses. Default: `operator`. */
+  readonly audience?: Audience | undefined;
+  /** Default: those of a program that calls `openNode`. */
+  readonly terms?: NodeTerms | undefined;
   /** Makes the protocol of the groups from that of the directory. Default: `quiescing`. */
   readonly wrapCore?: (core: CoreKind<unknown>, codec: MessageCodec<unknown>) => Protocol;
   /** Creates the replicas of the groups. The simulator records what they do through it. Default: `createReplica`. */

@@ -1,6 +1,8 @@
-import { filled, majority, placementAdvice, placementCauses } from '@quorate/interface/internal';
+import { majority } from '@quorate/interface/internal';
 import { describeMachine, optionOf } from '../directory/partition-names.ts';
 import type { FailureDomain, Locality, Placement } from './placement.ts';
+import { programTerms } from '../node/node-terms.ts';
+import type { NodeTerms } from '../node/node-terms.ts';
 
 /** What decides whether a node can hold a group. */
 export interface PlacementNode extends Locality {
@@ -53,59 +55,62 @@ export function placementProblem(
   machine: string,
   nodes: Iterable<PlacementNode>,
   votersNeeded: VotersNeeded = majority,
+  terms: NodeTerms = programTerms,
 ): string | undefined {
   const all = [...nodes];
   const { regions, leaderRegion, survive } = placement;
   const able = all.filter((node) => canHold(node, {}, machine));
   if (able.length === 0)
     return all.some((node) => runs(node, machine))
-      ? `every node with ${describeMachine(machine)} is draining. Add a node that has it.`
-      : `no node has ${describeMachine(machine)}. Add it to the option ${optionOf(machine)[0]} of the nodes that should hold the group.`;
+      ? `every node with ${describeMachine(machine, terms)} is draining. Add a node that has it.`
+      : `no node has ${describeMachine(machine, terms)}. Add it to the option ${optionOf(machine)[0]} of the nodes that should hold the group.`;
   const eligible = able.filter((node) => isInRegions(node, placement));
-  const known = `The nodes that can hold ${describeMachine(machine)} are in ${regionsOf(able)}`;
+  const known = `The nodes that can hold ${describeMachine(machine, terms)} are in ${regionsOf(able)}`;
   if (eligible.length === 0)
-    return `${placementCauses.regions} ${quoted(regions ?? [])}. ${known}. Add a node, or ${placementAdvice.changeRegions.node}.`;
+    return `${terms.regions} allows only ${quoted(regions ?? [])}. ${known}. Add a node, or change ${terms.regions}.`;
   if (leaderRegion !== undefined && !eligible.some(({ region }) => region === leaderRegion))
-    return `${placementAdvice.leaderRegion.node} is "${leaderRegion}". ${known}. Add a node in "${leaderRegion}", or change ${placementAdvice.leaderRegion.node}.`;
+    return `${terms.leaderRegion} is "${leaderRegion}". ${known}. Add a node in "${leaderRegion}", or change ${terms.leaderRegion}.`;
 
   const voters = placement.replicas ?? (survive !== undefined || eligible.length >= 3 ? 3 : 1);
-  const which = `with ${describeMachine(machine)}${regions === undefined ? '' : ` in ${quoted(regions)}`}`;
+  const which = `with ${describeMachine(machine, terms)}${regions === undefined ? '' : ` in ${quoted(regions)}`}`;
   const draining = all.filter((node) => node.isDraining && runs(node, machine) && isInRegions(node, placement)).length;
   const besides = draining === 0 ? '' : ` (not counting ${draining} draining)`;
   const spare = voters - votersNeeded(voters);
   if (spare < 0)
-    return `the protocol's quorums need more than ${count(voters, 'voter')}. ${placementAdvice.raiseReplicas.node}, or change the quorums.`;
+    return `the protocol's quorums need more than ${count(voters, 'voter')}. Raise ${terms.replicas}, or change the quorums.`;
   if (survive !== undefined && spare === 0)
-    return `a group of ${count(voters, 'voter')} needs all of them, so it cannot survive the loss of a ${survive}. ${placementAdvice.raiseReplicas.node}, or ${placementAdvice.omitSurvive.node}.`;
+    return `a group of ${count(voters, 'voter')} needs all of them, so it cannot survive the loss of a ${survive}. Raise ${terms.replicas}, or omit ${terms.survive}.`;
   const missing = survive === undefined ? 0 : voters - capacity(eligible, survive, spare);
   if (survive !== undefined && missing > 0) {
     const narrower = failureDomains.findLast((kind) => capacity(eligible, kind, spare) >= voters);
-    const weaker =
-      narrower === undefined ? placementAdvice.omitSurvive.node : `${placementAdvice.setSurvive.node} to "${narrower}"`;
+    const weaker = narrower === undefined ? `omit ${terms.survive}` : `set ${terms.survive} to "${narrower}"`;
     // With too few nodes, a weaker placement alone would be refused too.
-    const lower =
-      eligible.length < voters && placement.replicas !== undefined ? `${placementAdvice.lowerReplicas.node} and ` : '';
+    const lower = eligible.length < voters && placement.replicas !== undefined ? `lower ${terms.replicas} and ` : '';
     return (
       `to survive the loss of a ${survive}, ${voters} voters need at least ${Math.ceil(voters / spare)} ${survive}s with at most ${spare} in each. ` +
       `The cluster has ${count(eligible.length, 'node')} ${which}${besides}, in ${count(capacity(eligible, survive, 1), survive)}. ` +
-      `Add ${count(missing, 'node')} in other ${survive}s (${filled(placementAdvice.locality.node, survive)}), or ${lower}${weaker}.`
+      `Add ${count(missing, 'node')} in other ${survive}s (${terms.locality(survive)}), or ${lower}${weaker}.`
     );
   }
   if (eligible.length >= voters) return undefined;
-  return `${voters} replicas need ${voters} nodes ${which}, but the cluster has ${eligible.length}${besides}. Add ${count(voters - eligible.length, 'node')}, or ${placementAdvice.lowerReplicas.node}.`;
+  return `${voters} replicas need ${voters} nodes ${which}, but the cluster has ${eligible.length}${besides}. Add ${count(voters - eligible.length, 'node')}, or lower ${terms.replicas}.`;
 }
 
 /** Returns a problem if `regions` names a region without nodes. A typo there would otherwise cost replicas without notice. */
-export function unknownRegionProblem({ regions = [] }: Placement, nodes: readonly Locality[]): string | undefined {
+export function unknownRegionProblem(
+  { regions = [] }: Placement,
+  nodes: readonly Locality[],
+  terms: NodeTerms,
+): string | undefined {
   const unknown = regions.filter((name) => !nodes.some(({ region }) => region === name));
   if (unknown.length === 0) return undefined;
-  return `no node is in ${quoted(unknown)}. The nodes are in ${regionsOf(nodes)}. Add a node there, or ${placementAdvice.correctRegions.node}.`;
+  return `no node is in ${quoted(unknown)}. The nodes are in ${regionsOf(nodes)}. Add a node there, or correct ${terms.regions}.`;
 }
 
 /** Says in two sentences that these nodes are full, and what to do about it. */
 export function describeFull(nodes: readonly { readonly name: string }[]): string {
   const names = nodes.map(({ name }) => name).toSorted();
-  return `${placementCauses.fullNodes}: ${names.join(', ')}. Delete data, raise their quota or memory, or add nodes.`;
+  return `Full nodes take no new replicas: ${names.join(', ')}. Delete data, raise their quota or memory, or add nodes.`;
 }
 
 function regionsOf(nodes: readonly Locality[]): string {

@@ -1,7 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { ConsensusError, Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { advised, splitCode } from '@quorate/interface/internal';
 import { callEngine, warnOfHang } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
@@ -142,7 +142,8 @@ export class HostedReplica {
   }
 
   /** Marks the replica as failed. The other replicas of the node go on. */
-  fail(problem: Failure): void {
+  fail(cause: Failure): void {
+    const problem = advised(cause, this.context.options.audience);
     const isRemoved = problem.code === 'E_REMOVED';
     this.mayStart = false;
     this.state = isRemoved ? 'closed' : 'failed';
@@ -190,6 +191,7 @@ export class HostedReplica {
       idRetentionMs: options.idRetentionMs,
       limits: hostedReplicaLimits,
       shared: context.shared,
+      audience: options.audience,
       onEvent: (event) => this.onEvent(event),
     };
   }

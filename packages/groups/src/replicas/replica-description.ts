@@ -30,8 +30,9 @@ export function decodeDescription({ member, description }: StoredReplica): Repli
   if (found === format) return { ...fields, member };
   if (found === 2 && 'engine' in fields) {
     const engine = String(fields.engine);
-    const text = `this node keeps its records in the engine ${engine}. Pass the option engine: ${engine}(). The data was not changed.`;
-    return failure('E_ENGINE', text, 78);
+    const fact = `this node keeps its records in the engine ${engine}.`;
+    const advice = `Pass the option engine: ${engine}(). The data was not changed.`;
+    return failure('E_ENGINE', { fact, advice, reason: 'other-engine', fields: { engine } }, 78);
   }
   const text = `a newer release has written this data directory (replica format ${found}, supported: ${format}). Upgrade this node.`;
   return failure('E_VERSION', text, 78);

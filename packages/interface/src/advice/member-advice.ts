@@ -1,9 +1,14 @@
-/**
- * The advice about a member that differs between audiences. Code that fails writes an entry's first wording, which is also what peers
- * receive, and `translator` replaces it where the text reaches a program. A peer truncates a long refusal, so long advice consists of
- * several entries.
- */
-export const advice = {
+/** Who reads an error: the operator of a service, a program that embeds a member, or a program that runs a node. */
+export type Audience = 'operator' | 'member' | 'node';
+
+/** One piece of advice in the words of each audience. A node gets a member's if it has none of its own. */
+interface Wordings {
+  readonly operator: string;
+  readonly member: string;
+  readonly node?: string;
+}
+
+const wordings = {
   // Adding and replacing members
   replaceMember: {
     operator:
@@ -34,9 +39,8 @@ export const advice = {
     member: 'remove the member with removeMember(id)',
     node: 'remove the member with removeNode(name)',
   },
-  removeFirst: { member: 'call removeMember({}) first', node: 'call removeNode(name) first' },
-  removeJoiners: { member: 'call removeMember for those', node: 'call removeNode for those' },
-  orAddMember: { member: ', or call addMember and open the new member with the option "existing"', node: '' },
+  removeJoiners: { operator: 'remove those', member: 'call removeMember for those', node: 'call removeNode for those' },
+  orAddMember: { operator: '', member: ', or call addMember and open the new member with the option "existing"', node: '' },
   existingIsSet: { operator: '--initial-cluster-state is "existing"', member: 'the option "existing" is set' },
   startWithoutData: {
     operator: 'start it without data and with --initial-cluster-state existing',
@@ -88,7 +92,6 @@ export const advice = {
   // Data directories
   correctDirectory: { operator: 'Correct --data-dir', member: 'Correct the option "directory"' },
   correctDirectoryOrName: { operator: 'Correct --data-dir or --name', member: 'Correct the option "directory" or "name"' },
-  ownDirectory: { operator: 'Give this program its own --data-dir', member: 'Give this program its own "directory"' },
   previousDirectory: {
     operator: 'Start it with the data directory that it had before (--data-dir).',
     member: 'Start it with the data directory that it had before ("directory").',
@@ -128,6 +131,7 @@ export const advice = {
     operator: 'pass --parts with a module that has the core in "protocols"',
     member: 'open that member with the core in "protocols"',
   },
+  without: { operator: '--without', member: 'the option "without"' },
 
   // Forcing a new cluster
   forceNeedsData: {
@@ -143,17 +147,40 @@ export const advice = {
   // Protocols and transports
   correctProtocol: { operator: 'Correct --protocol', member: 'Correct the option "core"' },
   useFirstProtocol: { operator: 'Use the --protocol that wrote it', member: 'Use the "core" that wrote it' },
-  sameFrameSize: {
-    operator: 'Give all members the same --max-request-bytes, or the same maxFrameBytes in a program.',
-    member: 'Give all members the same maxFrameBytes.',
-  },
-  useTcp: { operator: 'Use --transport tcp.', member: '' },
-  orUseTcp: { operator: ', or use --transport tcp', member: '' },
+  useTcp: { operator: 'An alternative is --transport tcp', member: 'An alternative is TCP, the default transport' },
 } as const;
 
-/** What a node's storage advises in place of `lostDataAdvice`, if it has lost the data of the whole node or of one replica. */
-export const sharedStorageAdvice = {
-  node: 'Start the node with a copy of its data directory that was made since it last ran. Without one, remove the node from the cluster, and add it again with an empty data directory.',
-  replica:
-    'Check the disk. If the replica cannot continue, replace it from the other replicas of its group, or restore the group.',
-} as const;
+/** The advice that names flags, options or calls, in the words of one audience. */
+export type Advice = Readonly<Record<keyof typeof wordings, string>> & {
+  /** The end of an error that asks for a usable data directory: how to replace the member if there is no such directory. */
+  readonly noData: string;
+  /** The whole advice about corrupt or missing data. */
+  readonly lostData: string;
+  /** For a member that joins by itself, which those of services do not. */
+  removeFirst(id: number): string;
+  passEngine(name: string): string;
+};
+
+function worded(audience: Audience): Advice {
+  const entries = Object.entries<Wordings>(wordings).map(([name, entry]) => [name, entry[audience] ?? entry.member]);
+  const pieces = Object.fromEntries(entries) as Record<keyof typeof wordings, string>;
+  const noData = `If there is none, replace the member: ${pieces.replaceMember}, then ${pieces.startEmpty}.`;
+  return {
+    ...pieces,
+    noData,
+    lostData: `Start the member with a copy of its data directory that was made since it last ran. ${noData}`,
+    removeFirst: (id) => (audience === 'node' ? 'call removeNode(name) first' : `call removeMember(${id}) first`),
+    passEngine: (name) => (audience === 'operator' ? `Pass --engine ${name}` : `Pass the option engine: ${name}()`),
+  };
+}
+
+const byAudience = { operator: worded('operator'), member: worded('member'), node: worded('node') };
+
+/** Returns the advice for an audience. A member words its refusals for its own, because its peers run the same program. */
+export function adviceFor(audience: Audience = 'operator'): Advice {
+  return byAudience[audience];
+}
+
+/** The refusal of a change of protocol on nodes. */
+export const nodesKeepProtocol =
+  'nodes cannot change their protocol. Restore a backup into a new cluster that runs the other one.';

@@ -1,5 +1,6 @@
 import type { Lane } from '../core/effects.ts';
 import type { LinkId, MemberId } from '../identifiers.ts';
+import type { Failure } from '../errors.ts';
 
 /**
  * Carries opaque frames between members, or between a member and its native clients. A connection that has passed the handshake
@@ -81,10 +82,7 @@ export interface TransportPeer {
 }
 
 /** The reason why a transport could not start. */
-export interface TransportFailure {
-  readonly code: string;
-  readonly text: string;
-}
+export type TransportFailure = Pick<Failure, 'code' | 'text' | 'fact' | 'advice'>;
 
 /** What is at the remote end of a link: another member, or a native client. */
 export type LinkKind = 'member' | 'client';

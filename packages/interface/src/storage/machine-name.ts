@@ -1,5 +1,3 @@
-import { advice } from '../advice/member-advice.ts';
-
 /**
  * Identifies the kind of replicated state. It is the same on all members of a cluster, and never changes for a data directory.
  */
@@ -26,5 +24,5 @@ export function describeMachine({ service, name }: MachineName): string {
  */
 export function machineMismatchText(location: string, owner: string, own: MachineName): string {
   const what = `${location} holds the data of ${owner}, but this program runs ${describeMachine(own)}`;
-  return `${what}. ${advice.ownDirectory.operator}, or start the other program on this one. ${own.service === '' ? 'If you edited state.initial, undo that and use state.version and state.upgrade instead. ' : ''}The data was not changed.`;
+  return `${what}. Give this program a data directory of its own, or start the other program on this one. ${own.service === '' ? 'If you edited state.initial, undo that and use state.version and state.upgrade instead. ' : ''}The data was not changed.`;
 }

@@ -59,3 +59,11 @@ export interface ReplicaStorage {
   readonly journal: Journal;
   readonly snapshots: SnapshotStore;
 }
+
+/** What a shared storage advises in place of `lostDataAdvice`, if it has lost the data of the whole node. */
+export const lostNodeAdvice: string =
+  'Start the node with a copy of its data directory that was made since it last ran. Without one, remove the node from the cluster, and add it again with an empty data directory.';
+
+/** What it advises if it has lost the data of one replica. */
+export const lostReplicaAdvice: string =
+  'Check the disk. If the replica cannot continue, replace it from the other replicas of its group, or restore the group.';

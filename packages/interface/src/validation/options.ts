@@ -68,17 +68,15 @@ export function resolveOptions<T extends object>(table: OptionTable<T>, given: P
   return { ...options };
 }
 
-/** Creates the same error as {@link resolveOptions}, for problems that can be found only later, when the options are used. */
+/**
+ * Creates the same error as {@link resolveOptions}, for problems that can be found only later, when the options are used.
+ * Its field `problems` lists them.
+ */
 export function optionsError(
   { of, error = usageError }: Pick<OptionTable<object>, 'of' | 'error'>,
   problems: readonly string[],
 ): Error {
-  return error(`${invalidOptions(of)}${problems.join('; ')}.`);
-}
-
-/** The words with which an `optionsError` introduces its problems. */
-export function invalidOptions(of: string): string {
-  return `invalid ${of} options: `;
+  return Object.defineProperty(error(`invalid ${of} options: ${problems.join('; ')}.`), 'problems', { value: problems });
 }
 
 function usageError(text: string): Error {

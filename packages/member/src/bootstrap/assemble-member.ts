@@ -59,6 +59,7 @@ export function assembleMember<M>(
       },
     }),
     storage: request.storage,
+    audience: request.audience,
     runtimeCodec,
     newDiskId: diskId,
     newLifeId: newIncarnationId(parts.host),

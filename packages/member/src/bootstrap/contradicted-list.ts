@@ -1,5 +1,5 @@
 import type { Config } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/interface/internal';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
 
 /**
@@ -7,7 +7,7 @@ import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
  * removed since, may stay in the list.
  */
 export function contradictedList(
-  { cluster }: IdentityRequest,
+  { cluster, audience }: IdentityRequest,
   { genesis }: Pick<MemberIdentity, 'genesis'>,
   config: Config,
 ): string | undefined {
@@ -16,10 +16,11 @@ export function contradictedList(
     ({ name, peerUrls }) => !known.some((info) => info.name === name || info.peerUrls.some((url) => peerUrls.includes(url))),
   );
   if (others.length === 0) return undefined;
+  const advice = adviceFor(audience);
   const names = (members: readonly { readonly name: string }[]): string =>
     members
       .map(({ name }) => name)
       .toSorted()
       .join(', ');
-  return `the stored cluster consists of ${names(config.members)}, ${advice.alsoLists.operator} ${names(others)}. Listing a member does not add it. ${advice.addAndStart.operator}`;
+  return `the stored cluster consists of ${names(config.members)}, ${advice.alsoLists} ${names(others)}. Listing a member does not add it. ${advice.addAndStart}`;
 }

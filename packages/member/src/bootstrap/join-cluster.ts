@@ -1,7 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, isFailure, parseFrame } from '@quorate/interface';
 import type { Failure, Hello, LinkId, MemberId, Transport, TransportHandlers } from '@quorate/interface';
-import { advice, scaledWaitMs, splitCode } from '@quorate/interface/internal';
+import { adviceFor, scaledWaitMs, splitCode } from '@quorate/interface/internal';
 import { isHistoryId } from '@quorate/replica/internal';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 
@@ -24,8 +24,9 @@ export async function joinCluster(
   request: JoinRequest,
   joinTransport: () => Promise<Transport | Failure>,
 ): Promise<AssignedIdentity | Failure> {
+  const advice = adviceFor(request.audience);
   const others = request.cluster.filter(({ name }) => name !== request.name);
-  if (others.length === 0) return cannotJoin(request, advice.nobodyToAsk.operator);
+  if (others.length === 0) return cannotJoin(request, advice.nobodyToAsk);
   const transport = await joinTransport();
   if (isFailure(transport)) return transport;
   let trouble = 'no answer';
@@ -63,7 +64,7 @@ export async function joinCluster(
     const wait = (extensions: number): void =>
       after(scaledWaitMs(timeoutMs, request.electionTimeoutMs), () => {
         if (answered === undefined && lookingUp.size > 0 && extensions > 0) wait(extensions - 1);
-        else resolve(cannotJoin(request, answered ?? `${advice.nobodyReached.operator} (${trouble})`));
+        else resolve(cannotJoin(request, answered ?? `${advice.nobodyReached} (${trouble})`));
       });
     wait(maxExtensions);
   });
@@ -98,7 +99,7 @@ export const anonymousHello: Hello = {
 const ignore = (): void => undefined;
 
 function clientHandlers(
-  { name, peerUrls, protocol, otherProtocols, onMachineName }: IdentityRequest,
+  { name, peerUrls, protocol, otherProtocols, onMachineName, audience }: IdentityRequest,
   fail: (why: Failure) => void,
   onHello: (hello: Hello) => void,
 ): Omit<TransportHandlers, 'frame' | 'linkUp' | 'trouble'> {
@@ -109,7 +110,7 @@ function clientHandlers(
       const hello = runtimeCodec.decode(bytes);
       if (hello?.kind !== 'hello') return { refuse: 'E_PROTOCOL: no member answers at this address.' };
       if (protocol !== undefined && hello.protocol !== '' && !canFollow(hello, protocol, otherProtocols)) {
-        const text = `the cluster runs ${hello.protocol}, but this member was started with ${protocol}. ${advice.correctProtocol.operator}.`;
+        const text = `the cluster runs ${hello.protocol}, but this member was started with ${protocol}. ${adviceFor(audience).correctProtocol}.`;
         fail(failure('E_PROTOCOL', text, 78));
         return { refuse: `E_PROTOCOL: a new member was started with ${protocol}. It has stopped.` };
       }
@@ -125,7 +126,7 @@ function clientHandlers(
 /**
  * Extracts this member's identity from a member's reply. Returns a string with the reason if the reply does not allow it to join.
  */
-function assignedIdentityIn(bytes: Uint8Array, { peerUrls }: IdentityRequest): AssignedIdentity | string {
+function assignedIdentityIn(bytes: Uint8Array, { peerUrls, audience }: IdentityRequest): AssignedIdentity | string {
   const frame = parseFrame(bytes);
   const message = frame && runtimeCodec.decode(frame.head);
   const genesis = frame && decodeConfig(frame.rest);
@@ -136,14 +137,15 @@ function assignedIdentityIn(bytes: Uint8Array, { peerUrls }: IdentityRequest): A
   if (own === undefined) return `the cluster has no member at ${peerUrls.join(',')}`;
   // An empty directory must never take over a voter's id, because the votes and promises that the voter had stored are lost.
   if (!(genesis.next ?? genesis).learners.includes(own.id) || genesis.voters.includes(own.id))
-    return `member ${own.id.toString(16)} at this address is a voter, which cannot start without its data. If the data is lost, ${advice.removeVoter.operator}, then add it again`;
+    return `member ${own.id.toString(16)} at this address is a voter, which cannot start without its data. If the data is lost, ${adviceFor(audience).removeVoter}, then add it again`;
   return { self: own.id, clusterId: message.clusterId, genesis };
 }
 
-function cannotJoin({ directory = 'the storage' }: JoinRequest, why: string): Failure {
+function cannotJoin({ directory = 'the storage', audience }: JoinRequest, why: string): Failure {
+  const advice = adviceFor(audience);
   return failure(
     'E_CLUSTER_STATE',
-    `${advice.existingIsSet.operator}, but ${directory} has no member data, and ${why}. ${advice.addFirst.operator}.`,
+    `${advice.existingIsSet}, but ${directory} has no member data, and ${why}. ${advice.addFirst}.`,
     78,
   );
 }

@@ -1,6 +1,7 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, Host, Storage, StoredMember, Transport } from '@quorate/interface';
 import type { ReplicaOptions } from '@quorate/replica';
+import type { Audience } from '@quorate/interface/internal';
 import { clusterIdOf, genesisOf, memberId } from './member-ids.ts';
 import type { ClusterMember } from './member-ids.ts';
 import { askToJoin } from './ask-to-join.ts';
@@ -30,6 +31,8 @@ export interface IdentityRequest extends ClusterMember {
   /** If set, an empty storage asks these members to add it. Otherwise it must have been added already. */
   readonly join?: JoinSettings | undefined;
   readonly report: (text: string) => void;
+  /** Default: the operator of a service. */
+  readonly audience?: Audience | undefined;
   /** The timeout from which the waits for other members derive. Default: 1 000 ms. */
   readonly electionTimeoutMs?: number;
   /** This member's protocol. If it is given, the member does not join a cluster of another one. */
@@ -50,7 +53,7 @@ export async function resolveIdentity(request: IdentityRequest): Promise<MemberI
   if (isFailure(stored)) return stored;
   const fresh = identityOfSettings(request);
   if (stored.owner !== undefined) return storedIdentity(stored.owner, stored, fresh, request);
-  const repaired = await repairedIdentity(storage);
+  const repaired = await repairedIdentity(request);
   if (repaired !== undefined)
     return isFailure(repaired) ? repaired : ((await rememberGenesis(storage, repaired.genesis)) ?? { ...fresh, ...repaired });
   if (joinTransport === undefined) return fresh;

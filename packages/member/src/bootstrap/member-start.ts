@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure, lostData } from '@quorate/interface';
 import type { CoreKind, Failure, StateMachine } from '@quorate/interface';
 import { defaultElectionTimeoutMs } from '@quorate/interface/internal';
 import type { Replica } from '@quorate/replica';
@@ -98,7 +98,7 @@ export class MemberStart<M> {
   private async genesisDamage(): Promise<Failure | undefined> {
     const stored = await readStored(this.request.storage);
     if (isFailure(stored) || stored.isGenesisDamaged !== true) return undefined;
-    return failure('E_DATA_DAMAGED', `the stored list of the cluster's members is corrupt. ${lostDataAdvice}`, 65);
+    return lostData('E_DATA_DAMAGED', `the stored list of the cluster's members is corrupt.`);
   }
 
   private assemble(identity: MemberIdentity): AssembledMember {

@@ -1,6 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Config, Failure } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/interface/internal';
 import type { IdentityRequest } from './member-identity.ts';
 import { readStored } from './stored-member.ts';
 
@@ -14,6 +14,7 @@ const firstConfigId = 1;
 export async function restoredMembersCheck({
   storage,
   cluster,
+  audience,
 }: IdentityRequest): Promise<(config: Config) => Failure | undefined> {
   const stored = await readStored(storage);
   return (config) => {
@@ -22,10 +23,11 @@ export async function restoredMembersCheck({
     const restored = stored.genesis?.members.map(({ name }) => name) ?? [];
     const others = cluster.map(({ name }) => name).filter((name) => !restored.includes(name));
     if (others.length === 0 || config.id > firstConfigId || config.members.length !== restored.length) return undefined;
+    const advice = adviceFor(audience);
     const text =
-      `${stored.directory ?? 'the storage'} was restored as a new cluster of ${restored.join(', ')}, ${advice.alsoLists.operator} ` +
+      `${stored.directory ?? 'the storage'} was restored as a new cluster of ${restored.join(', ')}, ${advice.alsoLists} ` +
       `${others.join(', ')}. If their cluster still runs, remove this member there, add it again, and ` +
-      `${advice.startWithoutData.operator}. If not, restore every member with the whole list, or list only ${restored.join(', ')} and add the others afterwards.`;
+      `${advice.startWithoutData}. If not, restore every member with the whole list, or list only ${restored.join(', ')} and add the others afterwards.`;
     return failure('E_CLUSTER_STATE', text, 78);
   };
 }

@@ -1,7 +1,8 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
+import { advised } from '@quorate/interface/internal';
+import type { Audience } from '@quorate/interface/internal';
 import { emitWarning } from './emit-warning.ts';
-import { inOptionTerms } from './option-terms.ts';
 
 /** Returns a result, or throws it if it is a failure. */
 export function orThrow<T>(result: T | Failure): T {
@@ -9,9 +10,19 @@ export function orThrow<T>(result: T | Failure): T {
   return result;
 }
 
+const failures = new WeakMap<object, Failure>();
+
 /** Converts a failure into an `Error` with the same `code`. */
-export function errorOf({ code, text }: Failure): Error {
-  return Object.assign(new Error(`${code}: ${inOptionTerms(text)}`), { code });
+export function errorOf(failed: Failure, audience: Audience = 'member'): Error {
+  const { code, text } = advised(failed, audience);
+  const error = Object.assign(new Error(`${code}: ${text}`), { code });
+  failures.set(error, failed);
+  return error;
+}
+
+/** Returns the failure from which {@link errorOf} has made an error, for a caller that knows more about its audience. */
+export function failureIn(error: unknown): Failure | undefined {
+  return failures.get(error as object);
 }
 
 /** The default `onFailure`: throws the failure as an uncaught exception. */

@@ -309,8 +309,8 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     usesTime: { oneOf: [true, false] },
   },
   contradictions(state) {
-    const problem = plainProblem(state.initial, 'state');
-    const problems = problem === undefined ? [] : [`${problem.replace('state', 'state.initial')} (only JSON values are allowed)`];
+    const problem = plainProblem(state.initial, 'state', 'state.initial');
+    const problems = problem === undefined ? [] : [`${problem} (only JSON values are allowed)`];
     const unstated = unstatedVersions(state);
     if (unstated !== undefined) problems.push(unstated);
     if ((state.initialVersion ?? 1) > (state.version ?? 1)) problems.push('state.initialVersion must not exceed state.version');

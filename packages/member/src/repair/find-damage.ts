@@ -1,7 +1,8 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure, lostData } from '@quorate/interface';
 import type { ExpectedIdentity, Failure, Identity, Recovered, SnapshotMeta, StateMachine, Storage } from '@quorate/interface';
 import { isCheckpointId } from '@quorate/interface/internal';
 import { engineKey, engineStart, readOnlyIdentity, takeInventory } from '@quorate/replica/internal';
+import type { Audience } from '@quorate/interface/internal';
 import { withOpenStorage } from '../bootstrap/stored-member.ts';
 import { engineResult } from '../engine/engine-result.ts';
 import { readingContext } from '../engine/reading-context.ts';
@@ -10,6 +11,9 @@ import { warnOfHang } from '../engine/warn-of-hang.ts';
 import type { HangWarning } from '../engine/warn-of-hang.ts';
 
 type Machine = Pick<StateMachine, 'name' | 'version' | 'durable'>;
+
+/** Who is told of a hang, and in whose terms. */
+type Reader = HangWarning & { readonly audience?: Audience | undefined };
 
 const chunkBytes = 1_048_576;
 
@@ -21,12 +25,12 @@ export async function findDamage(
   storage: Storage,
   expected: ExpectedIdentity,
   machine: Machine,
-  warning?: HangWarning,
+  warning?: Reader,
 ): Promise<Failure | undefined> {
   const result = await withOpenStorage(storage, readOnlyIdentity(storage, expected), async (identity) => {
     const recovered = await new Promise<Recovered | Failure>((resolve) => storage.journal.open(resolve));
     if (isFailure(recovered)) return recovered;
-    if (recovered.damaged.length > 0) return failure('E_DATA_DAMAGED', `the journal has corrupt entries. ${lostDataAdvice}`, 65);
+    if (recovered.damaged.length > 0) return lostData('E_DATA_DAMAGED', 'the journal has corrupt entries.');
     return stateDamage(storage, identity, recovered, { machine, warning });
   });
   return isFailure(result) ? result : undefined;
@@ -36,7 +40,7 @@ async function stateDamage(
   storage: Storage,
   identity: Identity,
   recovered: Recovered,
-  { machine: stateMachine, warning }: { readonly machine: Machine; readonly warning: HangWarning | undefined },
+  { machine: stateMachine, warning }: { readonly machine: Machine; readonly warning: Reader | undefined },
 ): Promise<Failure | undefined> {
   const { durable } = stateMachine;
   const marked = recovered.snapshot;
@@ -59,6 +63,7 @@ async function stateDamage(
       recovered,
       sequence: storage.journal.sequence,
       hasFile,
+      audience: warning?.audience,
     });
     if (head !== undefined || unclosed !== undefined) return isFailure(head) ? head : unclosed;
   }
@@ -73,11 +78,7 @@ async function snapshotDamage(
   { id, bytes }: SnapshotMeta,
   isListed: boolean,
 ): Promise<Failure | undefined> {
-  const missing = failure(
-    'E_SNAP_MISSING',
-    `snapshot ${id}, which the journal continues from, is missing. ${lostDataAdvice}`,
-    65,
-  );
+  const missing = lostData('E_SNAP_MISSING', `snapshot ${id}, which the journal continues from, is missing.`);
   for (let offset = 0; offset < bytes; offset += chunkBytes) {
     const chunk = await new Promise<Uint8Array | Failure>((resolve) => snapshots.read(id, offset, chunkBytes, resolve));
     if (isFailure(chunk)) return isListed || chunk.code === 'E_SNAP_DAMAGED' || chunk.code === 'E_VERSION' ? chunk : missing;

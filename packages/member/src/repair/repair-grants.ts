@@ -1,8 +1,9 @@
 import type { Config, Hello, Host, MemberId, MemberInfo } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
 import type { MemberRequest } from '@quorate/replica';
 import { targetRoleOf } from '@quorate/replica/internal';
 import type { Contacts, Refusal, RepairCheck, RepairHandler } from '@quorate/replica/internal';
+import { adviceFor } from '@quorate/interface/internal';
+import type { Audience } from '@quorate/interface/internal';
 import { isRepairable } from './repair-options.ts';
 import type { SelfRepairOptions } from './repair-options.ts';
 
@@ -11,6 +12,7 @@ interface GrantParts {
   readonly options: Required<SelfRepairOptions>;
   readonly host: Host;
   readonly report: (text: string) => void;
+  readonly audience?: Audience | undefined;
   /** A node's check of its groups. */
   readonly check: RepairCheck | undefined;
 }
@@ -75,7 +77,7 @@ export class RepairGrants {
     if (isRepairable(cause, this.parts.options)) return undefined;
     return {
       code: 'E_PERMISSION',
-      text: `${this.parts.self} replaces only members with corrupt data. ${advice.allowWiped.operator}.`,
+      text: `${this.parts.self} replaces only members with corrupt data. ${adviceFor(this.parts.audience).allowWiped}.`,
     };
   }
 

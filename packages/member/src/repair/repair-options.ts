@@ -1,6 +1,7 @@
-import { isFailure } from '@quorate/interface';
+import { failure } from '@quorate/interface';
 import type { Failure, OptionRule } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
+import { adviceFor, advised } from '@quorate/interface/internal';
+import type { Audience } from '@quorate/interface/internal';
 
 /** The details of the option `selfRepair`. */
 export interface SelfRepairOptions {
@@ -60,9 +61,9 @@ export function isRepairable(code: string, { wiped }: { readonly wiped: boolean 
   return corruption.has(code) || (wiped && wrongData.has(code));
 }
 
-/** Adds the hint at self-repair to an error about corrupt data, for a member that runs without it. Returns any other result as it is. */
-export function withRepairAdvice<Result>(result: Result | Failure): Result | Failure {
-  return isFailure(result) && corruption.has(result.code)
-    ? { ...result, text: `${result.text} ${advice.useRepair.operator}.` }
-    : result;
+/** Adds the hint at self-repair to an error about corrupt data, for a member that runs without it. Returns any other failure as it is. */
+export function withRepairAdvice(failed: Failure, audience: Audience | undefined): Failure {
+  if (!corruption.has(failed.code)) return failed;
+  const { code, text, exit } = advised(failed, audience);
+  return failure(code, `${text} ${adviceFor(audience).useRepair}.`, exit);
 }

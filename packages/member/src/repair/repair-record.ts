@@ -1,7 +1,8 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, RepairRecord, Storage } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/interface/internal';
 import type { AssignedIdentity } from '../bootstrap/join-cluster.ts';
+import type { IdentityRequest } from '../bootstrap/member-identity.ts';
 
 /** The record of a member that has never been repaired. */
 export const noRepairs: RepairRecord = { count: 0, lastAtMs: 0, peerUrls: [] };
@@ -20,12 +21,15 @@ export function writeRepairRecord(storage: Storage, record: RepairRecord): Promi
 }
 
 /** Returns the identity that a repair has assigned to an empty storage, if any. One that a repair has only begun to empty is refused. */
-export async function repairedIdentity(storage: Storage): Promise<AssignedIdentity | Failure | undefined> {
+export async function repairedIdentity({
+  storage,
+  audience,
+}: Pick<IdentityRequest, 'storage' | 'audience'>): Promise<AssignedIdentity | Failure | undefined> {
   const record = await readRepairRecord(storage);
   if (isFailure(record)) return record;
   const { assigned, history } = record;
   if (record.pending === undefined) return assigned && { ...assigned, ...(history !== undefined && { history }) };
-  return failure(record.pending.code, `the repair of this member has not finished. ${advice.finishRepair.operator}.`, 65);
+  return failure(record.pending.code, `the repair of this member has not finished. ${adviceFor(audience).finishRepair}.`, 65);
 }
 
 /** Forgets an unfinished repair, because the member has started all the same. */

@@ -1,5 +1,5 @@
-import { failure, invariant, isFailure, lostDataAdvice } from '@quorate/interface';
-import { advice, noDataAdvice } from '@quorate/interface/internal';
+import { failure, invariant, isFailure, lostData } from '@quorate/interface';
+import { adviceFor, factOf } from '@quorate/interface/internal';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
 import { engineKey } from '@quorate/replica/internal';
 import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
@@ -57,9 +57,9 @@ export class SelfRepair {
   private hasPutOff = false;
 
   constructor(request: IdentityRequest, setup: RepairSetup) {
-    const { name: self, host, report, token } = request;
+    const { name: self, host, report, token, audience } = request;
     const options = resolveRepairOptions(setup.options);
-    const grants = new RepairGrants({ self, options, host, report, check: setup.check });
+    const grants = new RepairGrants({ self, options, host, report, audience, check: setup.check });
     this.request = request;
     this.setup = setup;
     this.options = options;
@@ -128,7 +128,7 @@ export class SelfRepair {
     const stored = failed.code === 'E_MEMBER_WIPED' ? undefined : await readStored(storage);
     const { member = 0, clusterId = '' } = (isFailure(stored) ? undefined : stored?.owner) ?? {};
     const { assigned: _, ...lasting } = this.record;
-    const pending = { code: failed.code, text: failed.text, atMs: Math.floor(host.wallMs()), member, clusterId };
+    const pending = { code: failed.code, text: factOf(failed), atMs: Math.floor(host.wallMs()), member, clusterId };
     return this.save({ ...lasting, pending });
   }
 
@@ -212,10 +212,8 @@ export class SelfRepair {
     const { code, text, atMs } = pending;
     const obstacle = this.tooSoon();
     if (obstacle !== undefined) return refusal(pending, `${obstacle} ${byHand}`);
-    if (urls.length === 0) return refusal(pending, `${advice.nobodyToAsk.operator}.`);
-    report(
-      `self-repair: asking the other members to replace this one, because of ${code}: ${text.replace(lostDataAdvice, '').trim()} ${byHand}`,
-    );
+    if (urls.length === 0) return refusal(pending, `${adviceFor(this.request.audience).nobodyToAsk}.`);
+    report(`self-repair: asking the other members to replace this one, because of ${code}: ${text} ${byHand}`);
     const deadlineMs = host.monotonicMs() + this.options.timeoutMs;
     const lack = await this.awaitRoom(atMs, deadlineMs);
     if (lack !== undefined) return refusal(pending, lack);
@@ -299,7 +297,5 @@ export class SelfRepair {
 }
 
 function refusal({ code, text }: Pick<Failure, 'code' | 'text'>, why: string): Failure {
-  // The failures of an engine, or of an empty storage, do not say how to replace a member by hand.
-  const next = text.includes(noDataAdvice) ? '' : ` ${lostDataAdvice}`;
-  return failure(code, `${text} Self-repair is not possible: ${why}${next}`, 65);
+  return lostData(code, `${text} Self-repair is not possible: ${why}`);
 }

@@ -1,4 +1,4 @@
-import { failure, lostDataAdvice } from '@quorate/interface';
+import { failure, lostData } from '@quorate/interface';
 import type { Index, StateMachine } from '@quorate/interface';
 import { MemberStop } from '../member-stop.ts';
 import type { ReplicaContext } from '../replica-context.ts';
@@ -13,12 +13,12 @@ export function logMalformed<M>(member: ReplicaContext<M>, count: number, before
 }
 
 export function compactedEntry(index: Index): MemberStop {
-  return stop('E_COMPACTED', `entry ${index} was compacted before it was applied. ${lostDataAdvice}`);
+  return new MemberStop({ ...lostData('E_COMPACTED', `entry ${index} was compacted before it was applied.`), exit: 70 });
 }
 
 export function damagedEntry(index: Index): MemberStop {
   const why = 'the stored entry is corrupt, or this host has faulty hardware';
-  return stop('E_CHECKSUM', `entry ${index} does not match its checksum: ${why}. ${lostDataAdvice}`);
+  return new MemberStop({ ...lostData('E_CHECKSUM', `entry ${index} does not match its checksum: ${why}.`), exit: 70 });
 }
 
 export function newerEntry(index: Index): MemberStop {

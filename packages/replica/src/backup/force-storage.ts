@@ -12,7 +12,8 @@ import {
   placeEntries,
 } from '@quorate/interface';
 import type { Config, EntryBatch, Failure, Index, JournalBatch, MemberId, Recovered, Storage } from '@quorate/interface';
-import { advice, checkOptionNames } from '@quorate/interface/internal';
+import { adviceFor, checkOptionNames } from '@quorate/interface/internal';
+import type { Audience } from '@quorate/interface/internal';
 import { appendDurably, recoveryEntries, tokenJumpEntry } from './recovery-entries.ts';
 import type { StampedRecovery } from './recovery-entries.ts';
 import type { Era } from '../eras/era.ts';
@@ -50,7 +51,7 @@ export type ForceCheck = (era: Era | undefined, done: (refusal?: Failure) => voi
 /** Implements {@link forceStorage}. Nothing is written unless `check` passes. */
 export function forceAfterCheck(
   storage: Storage,
-  options: ForceOptions,
+  options: ForceOptions & { readonly audience?: Audience | undefined },
   check: ForceCheck,
   done: (failure?: Failure) => void,
 ): void {
@@ -60,7 +61,8 @@ export function forceAfterCheck(
     failed !== undefined || storage.rememberQuorumSizes === undefined ? done(failed) : storage.rememberQuorumSizes([], done);
   const write = (batch: JournalBatch | undefined): void => {
     if (batch === undefined) {
-      const text = `${advice.forceNeedsData.operator}, but this directory has no log entries. ${advice.correctDirectory.operator}.`;
+      const advice = adviceFor(options.audience);
+      const text = `${advice.forceNeedsData}, but this directory has no log entries. ${advice.correctDirectory}.`;
       return done(failure('E_CLUSTER_STATE', text, 78));
     }
     invariant(storage.rememberCluster !== undefined, 'forcing a new cluster needs Storage.rememberCluster');

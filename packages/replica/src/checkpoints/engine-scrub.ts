@@ -1,4 +1,4 @@
-import { isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure } from '@quorate/interface';
 import type { Failure, Host, ScrubEvent, ScrubStep } from '@quorate/interface';
 import { firstScrubDelayMs } from '@quorate/interface/internal';
 
@@ -68,7 +68,7 @@ export class EngineScrub {
       return report({ type: 'skipped', text: `${damage.code}: the scrub could not check the engine: ${damage.text}` });
     }
     this.hasFoundDamage = true;
-    const what = damage.text.replace(lostDataAdvice, 'Check the disk.');
+    const what = damage.reason === 'lost-data' ? `${damage.fact} Check the disk.` : damage.text;
     const next =
       replace === undefined
         ? 'Replace this member or node, or turn on self-repair.'

@@ -1,6 +1,7 @@
-import { failure, isFailure, lastOf, lostDataAdvice, sliceEntries } from '@quorate/interface';
+import { failure, isFailure, lastOf, lostReplicaAdvice, sliceEntries } from '@quorate/interface';
 import type { Failure, Identity, Index, MemberId, Recovered, StateMachine } from '@quorate/interface';
-import { advice, isCheckpointId, sharedStorageAdvice } from '@quorate/interface/internal';
+import { adviceFor, isCheckpointId } from '@quorate/interface/internal';
+import type { Audience } from '@quorate/interface/internal';
 import { upgradeAdvice } from '../apply/machine-problems.ts';
 import { decodeHead } from './checkpoint-head.ts';
 
@@ -16,12 +17,16 @@ export interface StoredLog {
   readonly sequence: number | undefined;
   /** True if the snapshot store has the marked snapshot. */
   readonly hasFile: boolean;
+  readonly audience?: Audience | undefined;
 }
 
 /** The head of a checkpoint that a start continues from. */
 export type StartingHead = Exclude<ReturnType<typeof decodeHead>, string>;
 
-const pairAdvice = `Use the data directory and the engine's data that were written together. For a new cluster, move the engine's data away. For a member that has lost its directory, do that too, and replace it: ${advice.replaceMember.operator}, then ${advice.startEmpty.operator}.`;
+function pairAdvice({ audience }: StoredLog): string {
+  const advice = adviceFor(audience);
+  return `Use the data directory and the engine's data that were written together. For a new cluster, move the engine's data away. For a member that has lost its directory, do that too, and replace it: ${advice.replaceMember}, then ${advice.startEmpty}.`;
+}
 
 /** Returns `DurableContext.key`. */
 export function engineKey(member: MemberId, isOnNode: boolean): string {
@@ -33,10 +38,9 @@ export function ownerOf({ nodeDiskId, diskId, member }: EngineOwner): string {
   return `${nodeDiskId ?? diskId}/${member}`;
 }
 
-function lostAdvice({ isOnNode }: StoredLog): string {
-  return isOnNode
-    ? sharedStorageAdvice.replica
-    : `${lostDataAdvice} Copy or delete the engine's data together with the directory.`;
+function lostState(code: string, fact: string, { isOnNode, audience }: StoredLog): Failure {
+  const ofMember = `${adviceFor(audience).lostData} Copy or delete the engine's data together with the directory.`;
+  return failure(code, { fact, advice: isOnNode ? lostReplicaAdvice : ofMember }, 65);
 }
 
 /**
@@ -53,11 +57,11 @@ export function engineStart(
   if (found === 'unknown')
     return failure(
       'E_SERVICE',
-      `${engine} holds data that no member has written. ${advice.moveEngineData[log.isOnNode ? 'node' : 'operator']}.`,
+      `${engine} holds data that no member has written. ${adviceFor(log.isOnNode ? 'node' : log.audience).moveEngineData}.`,
       78,
     );
   const head = found === 'empty' ? undefined : decodeHead(found);
-  if (head === 'damaged') return failure('E_DATA_DAMAGED', `${engine} has a corrupt checkpoint. ${lostAdvice(log)}`, 65);
+  if (head === 'damaged') return lostState('E_DATA_DAMAGED', `${engine} has a corrupt checkpoint.`, log);
   if (head === 'newer') return failure('E_VERSION', `${engine} was written by a newer release. Upgrade this member.`, 65);
   const refusal = head && refusalOf(head, log, engine);
   if (refusal !== undefined) return refusal;
@@ -65,23 +69,23 @@ export function engineStart(
   if (head !== undefined && head.index >= (marked?.index ?? 0)) return head;
   if (marked === undefined || log.hasFile || !isCheckpointId(marked.id, identity.member)) return undefined;
   const has = head === undefined ? 'is empty' : `ends at entry ${head.index}`;
-  const text = `${engine} ${has}, but the log continues after entry ${marked.index}. Check the path of the engine's data, and that its volume is mounted. ${lostAdvice(log)}`;
+  const text = `${engine} ${has}, but the log continues after entry ${marked.index}. Check the path of the engine's data, and that its volume is mounted.`;
   // A wrong mount looks the same, so self-repair needs its opt-in. A node replaces a single replica whatever the code.
   // `E_MEMBER_WIPED` would make a repair distrust the stored identity, which keeps it from crossing into another history.
-  return failure(log.isOnNode ? 'E_DATA_DAMAGED' : 'E_DATA_OLD', text, 65);
+  return lostState(log.isOnNode ? 'E_DATA_DAMAGED' : 'E_DATA_OLD', text, log);
 }
 
 function refusalOf(head: StartingHead, log: StoredLog, engine: string): Failure | undefined {
   const { identity, stateMachine, recovered, sequence = Number.POSITIVE_INFINITY } = log;
   if (head.stateMachine !== stateMachine.name)
-    return failure('E_SERVICE', `${engine} holds the state of ${head.stateMachine}. ${pairAdvice}`, 78);
+    return failure('E_SERVICE', `${engine} holds the state of ${head.stateMachine}. ${pairAdvice(log)}`, 78);
   if (head.owner !== ownerOf(identity))
-    return failure('E_MEMBER_ID', `${engine} belongs to another data directory. ${pairAdvice}`, 78);
+    return failure('E_MEMBER_ID', `${engine} belongs to another data directory. ${pairAdvice(log)}`, 78);
   if (head.state.version > stateMachine.version)
     return failure('E_VERSION', `${engine} needs version ${head.state.version}${upgradeAdvice(stateMachine)}`, 65);
   if (head.incarnation < identity.incarnation && head.sequence <= sequence && holdsUpTo(recovered, head.index)) return undefined;
-  const text = `${engine} has applied entry ${head.index}, and is newer than the data directory. ${lostAdvice(log)}`;
-  return failure('E_DATA_OLD', text, 65);
+  const text = `${engine} has applied entry ${head.index}, and is newer than the data directory.`;
+  return lostState('E_DATA_OLD', text, log);
 }
 
 /** True if no entry between the stored commit index and `index` is missing. */

@@ -134,7 +134,7 @@ export class ProtocolCall<M> {
   }
 
   private refusal(target: CoreKind<M>): Refusal | undefined {
-    const { roster, options, protocols } = this.setting.parts.member;
+    const { roster, options, protocols, advice } = this.setting.parts.member;
     const { config } = roster;
     const all = config.members.map(({ id }) => id);
     const unknown = this.change.without?.find((name) => all.every((id) => memberName(config, id) !== name));
@@ -147,7 +147,7 @@ export class ProtocolCall<M> {
     if (missing !== '')
       return {
         code: 'E_UNAVAILABLE',
-        text: `a change of protocol needs every member, but ${options.name} is not connected to ${missing}. Start what is missing, or name it in the option "without".`,
+        text: `a change of protocol needs every member, but ${options.name} is not connected to ${missing}. Start what is missing, or name it in ${advice.without}.`,
       };
     // A leader records the initial configuration by itself, which must not happen after the seal.
     if (isChanging(config) || (config.id === 0 && protocols.core.abilities.reconfigure)) return this.changeInProgress();

@@ -1,6 +1,6 @@
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Identity, MessageCodec, QuorumSizes } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
+import type { Advice } from '@quorate/interface/internal';
 import { MemberStop } from '../member-stop.ts';
 import { preferenceProblems } from '../membership/announced-options.ts';
 import type { Refusal } from '../membership/plan-change.ts';
@@ -18,6 +18,7 @@ export interface Protocol<M> {
 /** The part of a member that loading needs. */
 interface Owner<M> {
   readonly options: Omit<ResolvedOptions<M>, 'core' | 'codec'>;
+  readonly advice: Advice;
   amendIdentity(fields: Partial<Identity>): void;
   post(task: () => void): void;
 }
@@ -55,7 +56,7 @@ export class Protocols<M> {
     if (known !== undefined) return done(known);
     if (options.protocols?.names.includes(wanted) !== true) {
       const names = new Set([...loaded.map(({ core }) => core.protocol), ...(options.protocols?.names ?? [])]);
-      return refuse(`it has only ${[...names].join(', ')}. Check the name, or ${advice.listProtocol.operator}.`);
+      return refuse(`it has only ${[...names].join(', ')}. Check the name, or ${this.member.advice.listProtocol}.`);
     }
     return options.protocols.load(wanted, (result) =>
       member.post(() => {

@@ -1,31 +1,31 @@
-import { noDataAdvice } from '@quorate/interface/internal';
-import type { Config, MemberId } from '@quorate/interface';
+import type { Config, Failure, MemberId } from '@quorate/interface';
+import type { Advice } from '@quorate/interface/internal';
+import { failure } from '@quorate/interface';
 import type { HandshakeReports } from './compare-incarnations.ts';
 import { memberName } from '../membership/member-name.ts';
 
-const newestAdvice = `Start the member with the newest copy of its data directory. ${noDataAdvice}`;
-
-/** Returns the text of `E_DATA_OLD`, for a member whose directory lacks incarnations that a peer knows. */
-export function staleDataText(config: Config, { self, peer, theirs }: HandshakeReports): string {
+/** Returns `E_DATA_OLD`, for a member whose directory lacks incarnations that a peer knows. */
+export function staleData(config: Config, { self, peer, theirs }: HandshakeReports, { noData }: Advice): Failure {
   const latest = theirs.known.find(({ member }) => member === self)?.lives.at(-1);
   const known = `${memberName(config, peer)} has seen this member reach incarnation ${latest?.incarnation}, journal batch ${latest?.held}`;
-  return `the data directory is stale: ${known}, which this directory lacks. Acknowledged writes may be missing from it. ${newestAdvice}`;
+  const fact = `the data directory is stale: ${known}, which this directory lacks. Acknowledged writes may be missing from it.`;
+  return failure('E_DATA_OLD', { fact, advice: `Start the member with the newest copy of its data directory. ${noData}` }, 65);
 }
 
 /**
  * Returns the text of `E_HISTORY_SPLIT`, for a member that holds entries which the others have continued without. `member` is the
  * one whose data directory was used in two copies.
  */
-export function historySplitText(config: Config, { self, peer }: HandshakeReports, member: MemberId): string {
+export function historySplitText(config: Config, { self, peer }: HandshakeReports, member: MemberId, { noData }: Advice): string {
   const [name, other] = [memberName(config, member), memberName(config, peer)];
   const owner = member === self ? 'this member' : name;
   const happened = `two copies of the data directory of ${owner} were used, and ${other} has continued without entries that this directory holds. Keep this directory: acknowledged commands may exist only here.`;
-  if (member === self) return `${happened} Start this member with the other copy. ${noDataAdvice}`;
+  if (member === self) return `${happened} Start this member with the other copy. ${noData}`;
   return (
     `${happened} To keep these commands and lose those that the others have acknowledged since: stop all members, start this member ` +
     `and ${name} with the copy that this member ran with, then start the others. Members that ran with the other copy then stop with this error. ` +
     `To keep the history of the others instead: start this member with a copy of its own directory that was made together with the other copy of ` +
-    `${name}, while both were stopped. ${noDataAdvice}`
+    `${name}, while both were stopped. ${noData}`
   );
 }
 

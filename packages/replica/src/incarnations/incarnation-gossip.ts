@@ -1,11 +1,10 @@
-import { failure } from '@quorate/interface';
 import type { KnownIncarnations, MemberId, RuntimeMessage } from '@quorate/interface';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import { compareHistories } from './compare-incarnations.ts';
 import { isPlausible } from './incarnation-handshake.ts';
 import type { IncarnationTracker } from './incarnation-tracker.ts';
-import { staleDataText } from './error-texts.ts';
+import { staleData } from './error-texts.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 
 /**
@@ -71,7 +70,7 @@ export class IncarnationGossip<M> {
     const [own] = mine.known;
     const history = theirs.known.find(({ member }) => member === self);
     if (own !== undefined && history !== undefined && compareHistories(own, history, own.lives.at(-1)?.id) === 'behind') {
-      this.tracker.stopAsStale(failure('E_DATA_OLD', staleDataText(this.admission.config, { self, peer, mine, theirs }), 65));
+      this.tracker.stopAsStale(staleData(this.admission.config, { self, peer, mine, theirs }, this.member.advice));
       return true;
     }
     this.tracker.learn(theirs.known);

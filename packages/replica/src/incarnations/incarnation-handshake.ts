@@ -4,7 +4,7 @@ import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import { judge } from './compare-incarnations.ts';
 import type { IncarnationTracker } from './incarnation-tracker.ts';
-import { staleDataText, historySplitText, divergedPeerText, stalePeerText } from './error-texts.ts';
+import { staleData, historySplitText, divergedPeerText, stalePeerText } from './error-texts.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 
@@ -131,11 +131,11 @@ export class IncarnationHandshake<M> {
     const reports = { self: member.options.self, peer, mine: this.tracker.report(), theirs };
     const verdict = judge(reports);
     if (verdict.action === 'stale') {
-      this.tracker.stopAsStale(failure('E_DATA_OLD', staleDataText(config, reports), 65));
+      this.tracker.stopAsStale(staleData(config, reports, this.member.advice));
       return;
     }
     if (verdict.action === 'split') {
-      throw new MemberStop(failure('E_HISTORY_SPLIT', historySplitText(config, reports, verdict.member), 65));
+      throw new MemberStop(failure('E_HISTORY_SPLIT', historySplitText(config, reports, verdict.member, this.member.advice), 65));
     }
     handshake.theirs = theirs.known;
     handshake.isAccepted = verdict.action === 'join';

@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure, lostData } from '@quorate/interface';
 import type {
   ExpectedIdentity,
   Failure,
@@ -36,7 +36,7 @@ export function takeInventory(
     storage.snapshots.list((snapshots) =>
       post(() => {
         const what = isFailure(snapshots) ? undefined : contradiction(opened, lives ?? [], snapshots);
-        done(what === undefined ? snapshots : failure('E_DATA_OLD', `${what}. Put the newest files back. ${lostDataAdvice}`, 65));
+        done(what === undefined ? snapshots : lostData('E_DATA_OLD', `${what}. Put the newest files back.`));
       }),
     );
   };

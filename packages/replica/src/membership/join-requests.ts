@@ -132,7 +132,8 @@ export class JoinRequests<M> {
   private decide(request: JoinRequest, config: Config): void {
     const { hello } = request;
     const repairs = this.repairsFor(hello);
-    if (repairs === undefined) return this.take(request, config, nextJoinStep(config, hello.presence, this.contacts));
+    if (repairs === undefined)
+      return this.take(request, config, nextJoinStep(config, hello.presence, this.contacts, this.parts.member.advice));
     return repairs.decide(hello, config, this.contacts, (step) => this.parts.member.post(() => this.take(request, config, step)));
   }
 

@@ -1,5 +1,5 @@
 import type { Config, Hello, LinkKind, MemberId, MemberInfo, Presence } from '@quorate/interface';
-import { advice, filled } from '@quorate/interface/internal';
+import type { Advice } from '@quorate/interface/internal';
 import type { ReplicaContext } from '../replica-context.ts';
 import type { MemberRequest } from './member-calls.ts';
 import { memberName } from './member-name.ts';
@@ -16,15 +16,15 @@ const maxJoiners = 8;
 export function joinProblem<M>(
   { role, member, protocol, presence, join }: Hello,
   listener: LinkKind,
-  { options: { name, allowJoin, repairs }, protocols: { core, era } }: ReplicaContext<M>,
+  { options: { name, allowJoin, repairs }, protocols: { core, era }, advice }: ReplicaContext<M>,
 ): string | undefined {
   if (listener === 'client')
     return 'E_PROTOCOL: this address is for native clients. Set the option "join" to the peer URL of a member.';
   const rules = join?.repair === undefined ? allowJoin : repairs && { token: repairs.token, urlProblem: undefined };
   if (rules === undefined && join?.repair !== undefined)
-    return `E_PERMISSION: ${name} does not replace damaged members. ${advice.allowRepair.operator}.`;
+    return `E_PERMISSION: ${name} does not replace damaged members. ${advice.allowRepair}.`;
   if (rules === undefined)
-    return `E_PERMISSION: ${name} does not let members join by themselves. Open it with { allowJoin: true }${advice.orAddMember.member}.`;
+    return `E_PERMISSION: ${name} does not let members join by themselves. Open it with { allowJoin: true }${advice.orAddMember}.`;
   if (join?.token !== rules.token)
     return `E_CLUSTER_ID: ${name} has another cluster token. Check the address, and give both members the same option "token".`;
   // After a change, the asker itself checks that the protocol is among its own.
@@ -45,19 +45,20 @@ export function nextJoinStep(
   config: Config,
   { name, peerUrls, joinsAsLearner = false }: Presence,
   contacts: Contacts,
+  advice: Advice,
 ): MemberRequest | Refusal | undefined {
   const clashes = config.members.filter((info) => info.name === name || info.peerUrls.some((url) => peerUrls.includes(url)));
   // An empty storage must never take a voter's place, because the votes and promises that the voter had stored are lost.
   const voter = clashes.find(({ id }) => roleOf(config, id) === 'voter' || config.next?.voters.includes(id) === true);
-  if (voter !== undefined) return taken(config, voter, 'voter');
+  if (voter !== undefined) return taken(config, voter, 'voter', advice);
   const [own, other] = clashes.filter(({ becomes }) => becomes?.leaves !== true);
   if (own === undefined)
-    return crowded(config, contacts) ?? { do: 'add', name, peerUrls, ...(joinsAsLearner && { learner: true }) };
+    return crowded(config, contacts, advice) ?? { do: 'add', name, peerUrls, ...(joinsAsLearner && { learner: true }) };
   if (other !== undefined || (own.name !== name && own.name !== '') || own.peerUrls.join() !== peerUrls.join())
-    return taken(config, own, 'learner');
+    return taken(config, own, 'learner', advice);
   if (own.diskId === '' && !contacts.hasRun(own.id))
-    return joinsAsLearner && own.becomes?.votes === true ? addedAsVoter(name, own.id) : undefined;
-  if (own.becomes?.votes !== true) return taken(config, own, 'learner');
+    return joinsAsLearner && own.becomes?.votes === true ? addedAsVoter(name, own.id, advice) : undefined;
+  if (own.becomes?.votes !== true) return taken(config, own, 'learner', advice);
   if (contacts.isLinked(own.id))
     return {
       code: 'E_CHANGE_IN_PROGRESS',
@@ -67,22 +68,22 @@ export function nextJoinStep(
   return { do: 'remove', id: own.id };
 }
 
-function taken(config: Config, { id, peerUrls }: MemberInfo, role: string): Refusal {
+function taken(config: Config, { id, peerUrls }: MemberInfo, role: string, advice: Advice): Refusal {
   return {
     code: 'E_MEMBER_EXISTS',
-    text: `the name or URL belongs to the ${role} ${memberName(config, id)} at ${peerUrls.join(',')}, and an empty storage cannot take its place. Open that member with its own storage, or choose another name and URL. If its data is lost, ${filled(advice.removeFirst.member, id)}.`,
+    text: `the name or URL belongs to the ${role} ${memberName(config, id)} at ${peerUrls.join(',')}, and an empty storage cannot take its place. Open that member with its own storage, or choose another name and URL. If its data is lost, ${advice.removeFirst(id)}.`,
   };
 }
 
-function addedAsVoter(name: string, id: MemberId): Refusal {
+function addedAsVoter(name: string, id: MemberId, advice: Advice): Refusal {
   return {
     code: 'E_MEMBER_EXISTS',
-    text: `${name} was already added to become a voter. Open it without the option "joinAsLearner", or ${filled(advice.removeFirst.member, id)}.`,
+    text: `${name} was already added to become a voter. Open it without the option "joinAsLearner", or ${advice.removeFirst(id)}.`,
   };
 }
 
 /** Makes room by removing a joiner that has died, or else refuses. */
-function crowded(config: Config, contacts: Contacts): MemberRequest | Refusal | undefined {
+function crowded(config: Config, contacts: Contacts, advice: Advice): MemberRequest | Refusal | undefined {
   const ids = config.members.filter(({ becomes }) => becomes?.votes === true).map(({ id }) => id);
   if (ids.length < maxJoiners) return undefined;
   const dead = ids.find((id) => contacts.isOverdue(id) && !contacts.isLinked(id) && predecessorOf(config, id) === undefined);
@@ -91,6 +92,6 @@ function crowded(config: Config, contacts: Contacts): MemberRequest | Refusal | 
   const waiting = ids.map((id) => memberName(config, id));
   return {
     code: 'E_OVERLOADED',
-    text: `${waiting.length} members are still joining: ${waiting.join(', ')}. Wait until they have caught up, or ${advice.removeJoiners.member} that will not start.`,
+    text: `${waiting.length} members are still joining: ${waiting.join(', ')}. Wait until they have caught up, or ${advice.removeJoiners} that will not start.`,
   };
 }

@@ -190,7 +190,8 @@ export class Membership<M> {
     // Restart the grace period when the last call is answered. On a busy host, that turn may itself come after the period has
     // passed.
     if (this.removedAtMs !== undefined && hadCalls && this.calls.length === 0) this.removedAtMs = now;
-    if (this.removedAtMs !== undefined && now >= this.removedAtMs + removalGraceMs) throw new MemberStop(removedFailure);
+    if (this.removedAtMs !== undefined && now >= this.removedAtMs + removalGraceMs)
+      throw new MemberStop(removedFailure(this.parts.member.advice));
     const isJoining = this.joining.proceed(now);
     if (isJoining) this.pending.log(member.options.self);
     const isInRepair = member.options.repairs?.noteProgress(this.parts.catchUp.isDone && !isJoining) === true;

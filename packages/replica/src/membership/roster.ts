@@ -67,14 +67,14 @@ export class Roster<M> {
   begin(): void {
     const { self, name, peerUrls = [], addresses } = this.member.options;
     const own = this.info(self);
-    if (own === undefined) throw new MemberStop(removedFailure);
-    if (this.config.voters.length === 0) throw new MemberStop(unknownGenesis);
+    if (own === undefined) throw new MemberStop(removedFailure(this.member.advice));
+    if (this.config.voters.length === 0) throw new MemberStop(unknownGenesis(this.member.advice));
     const isTaken = this.config.members.some((info) => info.name === name && info.becomes?.leaves !== true);
-    if (own.name !== name && isTaken) throw new MemberStop(nameTaken(name, own.name));
+    if (own.name !== name && isTaken) throw new MemberStop(nameTaken(name, own.name, this.member.advice));
     const others = this.config.members.filter((info) => info !== own);
     const hasMoved = peerUrls.length > 0 && !own.peerUrls.some((url) => peerUrls.includes(url));
     if (hasMoved && own.name !== name && others.length > 0 && !others.some((info) => addresses?.has(info.name)))
-      throw new MemberStop(unrelatedDirectory(memberName(this.config, self)));
+      throw new MemberStop(unrelatedDirectory(memberName(this.config, self), this.member.advice));
     if (hasMoved)
       this.member.log(
         'warn',

@@ -12,7 +12,7 @@ import type {
   MemberId,
   MemberInfo,
 } from '@quorate/interface';
-import { advice, majority } from '@quorate/interface/internal';
+import { majority } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
 import type { Features } from '../features/features.ts';
 import { announces, mayDiffer, oldReleaseRefusal, withFeatures } from '../features/hello-features.ts';
@@ -180,14 +180,15 @@ export class PeerAdmission<M> {
       // A member of another program could not join, so its address is wrong and it keeps waiting for the right peer.
       const isAlike = hello.machine !== undefined && isSameMachine(hello.machine, this.own);
       const mayBeFounder = isAlike && announces(hello, 'history') && hello.history === undefined;
-      if (mayBeFounder && this.member.hasCommitted) return foundedRefusal(hello.clusterId, options.clusterId, options.name);
-      return `E_CLUSTER_ID: the two ends belong to different clusters (got=${hello.clusterId}, allowed=${options.clusterId}). Check the address. ${clusterIdAdvice}`;
+      if (mayBeFounder && this.member.hasCommitted)
+        return foundedRefusal(hello.clusterId, options.clusterId, options.name, this.member.advice);
+      return `E_CLUSTER_ID: the two ends belong to different clusters (got=${hello.clusterId}, allowed=${options.clusterId}). Check the address. ${clusterIdAdvice(this.member.advice)}`;
     }
     if (hello.minVersion > wireVersion || hello.maxVersion < wireVersion) {
       return `E_VERSION: no common wire version (got=${hello.minVersion}-${hello.maxVersion}, allowed=${wireVersion}). Upgrade the older side.`;
     }
     if (hello.machine !== undefined && !isSameMachine(hello.machine, this.own) && !mayDiffer(hello, options)) {
-      return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, ${advice.separateClusters.operator}.`;
+      return `E_SERVICE: this cluster runs ${describeMachine(this.own)} (got=${describeMachine(hello.machine)}). Run each service as a separate cluster, ${this.member.advice.separateClusters}.`;
     }
     if (hello.join !== undefined)
       return joinProblem(hello, listener, this.member) ?? this.repairProblem(hello) ?? this.versionProblem(hello);
@@ -233,7 +234,8 @@ export class PeerAdmission<M> {
     const otherHistory = this.disks.size > 0 ? this.historyProblem(hello) : undefined;
     const problem = otherHistory ?? this.membershipProblem(hello);
     if (problem !== undefined) return problem;
-    if (hello.diskId === '' || (known !== undefined && known !== hello.diskId)) return wipedRefusal(name, hello.diskId, known);
+    if (hello.diskId === '' || (known !== undefined && known !== hello.diskId))
+      return wipedRefusal(name, hello.diskId, known, this.member.advice);
     const newest = this.incarnations.get(hello.member) ?? 0;
     if (hello.incarnation < newest) {
       return `E_DUP_NODE: ${name} is already running in a process that started later (got=${hello.incarnation}, allowed=${newest}). Stop the older process.`;
@@ -283,7 +285,7 @@ export class PeerAdmission<M> {
     if (roster.mayBeNewMember(presence)) {
       if (roster.presences.has(id) || roster.presences.size < 2 * maxMembers) return undefined;
     } else if (isChanged(config)) return removedRefusal(id, config.id);
-    return `E_NOT_MEMBER: ${id.toString(16)} is not in configuration ${config.id}. ${advice.addAndStart.operator}`;
+    return `E_NOT_MEMBER: ${id.toString(16)} is not in configuration ${config.id}. ${this.member.advice.addAndStart}`;
   }
 
   /**

@@ -1,6 +1,7 @@
 import { failure } from '@quorate/interface';
-import { advice, noDataAdvice, splitCode } from '@quorate/interface/internal';
-import type { MemberId } from '@quorate/interface';
+import { splitCode } from '@quorate/interface/internal';
+import type { Failure, MemberId } from '@quorate/interface';
+import type { Advice } from '@quorate/interface/internal';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
@@ -11,11 +12,13 @@ import type { LinkRefusal } from './refusal-fields.ts';
 /** The reason with which a member closes its links after learning that its disk was wiped. */
 export const wipedReason = 'E_MEMBER_WIPED: the data directory of this member was replaced; it cannot join';
 
-const wipedText =
-  'E_MEMBER_WIPED: this is not the data directory that the other members know. It was emptied or replaced, so the votes and entries that this ' +
-  `member acknowledged are gone, and the others refuse it. ${advice.ownPreviousDirectory.operator} ${noDataAdvice} ` +
-  'If you restored this directory from the same backup a second time, restore the other members again too.';
-const wipedFailure = failure('E_MEMBER_WIPED', splitCode(wipedText).text, 65);
+function wipedFailure({ ownPreviousDirectory, noData }: Advice): Failure {
+  const fact =
+    'this is not the data directory that the other members know. It was emptied or replaced, so the votes and entries that this ' +
+    'member acknowledged are gone, and the others refuse it.';
+  const again = 'If you restored this directory from the same backup a second time, restore the other members again too.';
+  return failure('E_MEMBER_WIPED', { fact, advice: `${ownPreviousDirectory} ${noData} ${again}` }, 65);
+}
 
 /**
  * Handles the handshake refusals that tell this member that it cannot take part in the cluster: its disk was wiped, it was
@@ -49,7 +52,7 @@ export class Exclusion<M> {
     const wiped = this.namesOwnDisk(refusal) || (this.hasFoundedAlone && namesOwnHistory);
     if (wiped && !this.hasLoggedWiped) {
       this.hasLoggedWiped = true;
-      member.log('error', wipedText);
+      member.log('error', `E_MEMBER_WIPED: ${wipedFailure(member.advice).text}`);
     }
     member.log(wiped || isOtherHistory ? 'error' : 'warn', text, peer);
     if (code === 'E_CLUSTER_ID' && fields.clusterId === member.options.clusterId)
@@ -70,7 +73,7 @@ export class Exclusion<M> {
   private stopFounding(owner: string): void {
     const { member } = this.parts;
     if (member.hasCommitted || member.history !== undefined) return;
-    const text = `this member would found a new cluster, but the listed member ${owner} has the data of a cluster with other members or another token. ${advice.joinInstead.operator}. If that data is not needed, start ${owner} with an empty directory. ${advice.sameCluster.operator}.`;
+    const text = `this member would found a new cluster, but the listed member ${owner} has the data of a cluster with other members or another token. ${member.advice.joinInstead}. If that data is not needed, start ${owner} with an empty directory. ${member.advice.sameCluster}.`;
     throw new MemberStop(failure('E_CLUSTER_STATE', text, 78));
   }
 
@@ -92,9 +95,9 @@ export class Exclusion<M> {
     const { admission, member } = this.parts;
     // A single-member genesis commits without any peer. So with an empty directory this member has just created a second cluster,
     // and must stop.
-    if (this.hasFoundedAlone) throw new MemberStop(wipedFailure);
+    if (this.hasFoundedAlone) throw new MemberStop(wipedFailure(member.advice));
     if (admission.isExcluded || member.hasCommitted) return;
-    if (this.replacesWiped) throw new MemberStop(wipedFailure);
+    if (this.replacesWiped) throw new MemberStop(wipedFailure(member.advice));
     admission.exclude();
     this.endLinks();
   }

@@ -11,8 +11,6 @@ const maxTextLength = 1000;
 
 /** Remembers why each peer is not connected, so that the errors of calls can name the cause of a missing leader. */
 export class LinkCauses<M> {
-  /** Rewrites the advice in a cause, which names the flags of a service. */
-  translate: (text: string) => string = (text) => text;
   private readonly member: ReplicaContext<M>;
   /** The latest problem with each peer, or null while the peer is connected. */
   private readonly latest = new Map<MemberId, string | null>();
@@ -51,7 +49,7 @@ export class LinkCauses<M> {
     for (const { id } of roster.config.members) {
       const cause = this.latest.get(id);
       if (id === options.self || cause === null) continue;
-      text += ` ${memberName(roster.config, id)} is not connected${cause === undefined ? '' : `: ${this.translate(cause).replace(/\.$/u, '')}`}.`;
+      text += ` ${memberName(roster.config, id)} is not connected${cause === undefined ? '' : `: ${cause.replace(/\.$/u, '')}`}.`;
     }
     if (text === '' || options.transport.exposure?.listen.length !== 0) return text;
     return ` The transport of this member listens at no address, so no peer can dial it: give the transport this member's URL as "listen".${text}`;

@@ -1,12 +1,12 @@
 // The refusals that the refused process acts on.
-import { advice, noDataAdvice } from '@quorate/interface/internal';
 import type { LinkKind, MemberId } from '@quorate/interface';
+import type { Advice } from '@quorate/interface/internal';
 import { type Feature, featureTable } from '../features/feature-table.ts';
 import { withFields } from './refusal-fields.ts';
 
 /** Refuses a member whose disk id is not the `known` one. */
-export function wipedRefusal(name: string, diskId: string, known: string | undefined): string {
-  const text = `E_MEMBER_WIPED: ${name} has a different data directory than at first contact (got=${diskId}, allowed=${known ?? 'any'}). ${advice.previousDirectory.operator} ${noDataAdvice}`;
+export function wipedRefusal(name: string, diskId: string, known: string | undefined, advice: Advice): string {
+  const text = `E_MEMBER_WIPED: ${name} has a different data directory than at first contact (got=${diskId}, allowed=${known ?? 'any'}). ${advice.previousDirectory} ${advice.noData}`;
   return withFields(text, { diskId });
 }
 
@@ -24,12 +24,14 @@ export function otherHistoryRefusal(
   return withFields(text, { history: got });
 }
 
-/** What helps if two members have different cluster ids. */
-export const clusterIdAdvice: string = `${advice.sameCluster.operator}. If one had different values, ${advice.restartCorrected.operator}. A member that is added later, even to a forced cluster, ${advice.addedLater.operator}.`;
+/** Returns what helps if two members have different cluster ids. */
+export function clusterIdAdvice(advice: Advice): string {
+  return `${advice.sameCluster}. If one had different values, ${advice.restartCorrected}. A member that is added later, even to a forced cluster, ${advice.addedLater}.`;
+}
 
 /** Refuses a member with other settings that has no history yet, at a member that has data. */
-export function foundedRefusal(got: string, allowed: string, name: string): string {
-  const text = `E_CLUSTER_ID: ${name} has the data of another cluster (got=${got}, allowed=${allowed}). Keep it, and correct the other end. ${clusterIdAdvice}`;
+export function foundedRefusal(got: string, allowed: string, name: string, advice: Advice): string {
+  const text = `E_CLUSTER_ID: ${name} has the data of another cluster (got=${got}, allowed=${allowed}). Keep it, and correct the other end. ${clusterIdAdvice(advice)}`;
   return withFields(text, { clusterId: got, owner: name });
 }
 

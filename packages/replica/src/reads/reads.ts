@@ -373,7 +373,7 @@ export class Reads<M> {
     }
     const code = member.role?.leader === undefined ? 'E_NO_LEADER' : 'E_TIMEOUT';
     const text = `the deadline passed before the read could be confirmed. ${this.readiness.links.causes.advice()}`;
-    this.fail(query, member.error(code, text, 'not-applied'));
+    this.fail(query, Object.assign(member.error(code, text, 'not-applied'), { reason: 'unconfirmed' } as const));
   }
 
   /** Fails all reads, because the member is stopping. */

@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { failure, isFailure, lostData } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotSink, StateMachine } from '@quorate/interface';
 import { upgradeAdvice } from '../apply/machine-problems.ts';
 import type { Checkpoints } from '../checkpoints/checkpoints.ts';
@@ -136,7 +136,7 @@ export class SnapshotRestore<M> {
 }
 
 function damaged(meta: SnapshotMeta): Failure {
-  return failure('E_SNAP_DAMAGED', `snapshot ${meta.id} is damaged. ${lostDataAdvice}`, 65);
+  return lostData('E_SNAP_DAMAGED', `snapshot ${meta.id} is damaged.`);
 }
 
 function foreign(meta: SnapshotMeta, own: string): Failure {

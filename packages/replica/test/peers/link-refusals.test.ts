@@ -1,10 +1,11 @@
 import type { Hello } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
+import { adviceFor } from '@quorate/interface/internal';
 import { oldReleaseRefusal } from '../../src/features/hello-features.ts';
 import * as refusals from '../../src/peers/link-refusals.ts';
 import { readRefusal, withFields } from '../../src/peers/refusal-fields.ts';
 
-const wiped = refusals.wipedRefusal('n2', 'd2', 'd1');
+const wiped = refusals.wipedRefusal('n2', 'd2', 'd1', adviceFor());
 const removed = refusals.removedRefusal(0x2a, 17);
 const version = refusals.versionRefusal({ id: 0x2a, name: 'n2', known: 2 }, { name: 'kv', versionInForce: 3 });
 
@@ -14,7 +15,7 @@ describe.each(['', ' (refused by the other end) [tcp://a:1]'])('with the suffix 
     ['E_REMOVED', removed, { member: 0x2a, configId: 17 }],
     ['E_VERSION', version, { member: 0x2a }],
     ['E_VERSION', refusals.featureRefusal(0x2a, 'n2', 'idRetention'), { member: 0x2a }],
-    ['E_CLUSTER_ID', refusals.foundedRefusal('c2', 'c1', 'n "1}'), { clusterId: 'c2', owner: 'n "1}' }],
+    ['E_CLUSTER_ID', refusals.foundedRefusal('c2', 'c1', 'n "1}', adviceFor()), { clusterId: 'c2', owner: 'n "1}' }],
     ['E_OTHER_HISTORY', refusals.otherHistoryRefusal('n2', 'bb', { history: 'aa', options: { name: 'n1' } }), { history: 'bb' }],
   ])('%s has fields that do not depend on its text', (code, refusal, fields) => {
     const text = refusal.split(' fields=')[0] + suffix;

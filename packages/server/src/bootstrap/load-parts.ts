@@ -2,7 +2,7 @@ import { protobufCodec } from '@quorate/codec-protobuf';
 import { nodeHost } from '@quorate/host/node';
 import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, SharedStorage, Storage, Transport } from '@quorate/interface';
-import { advice, checkOptionNames, isError, textOf } from '@quorate/interface/internal';
+import { checkOptionNames, isError, textOf } from '@quorate/interface/internal';
 import type { LinkBounds, ReplicaOptions } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';
@@ -137,14 +137,15 @@ export function unloadable(name: string, error: unknown): Failure {
   const [reason = ''] = String(isError(error) ? error.message : error).split('\n');
   const missing = /Cannot find package '([^']+)'/u.exec(reason)?.[1];
   const incomplete = reason.startsWith('Cannot find module')
-    ? `Install the package zeromq again (in a checkout: npm run build)${advice.orUseTcp.operator}.`
-    : advice.useTcp.operator;
-  const remedy = missing === undefined ? incomplete : `Install the package ${missing}${advice.orUseTcp.operator}.`;
+    ? ' Install the package zeromq again (in a checkout: npm run build).'
+    : '';
+  const remedy = missing === undefined ? incomplete : ` Install the package ${missing}.`;
   // These are the errors of a copy of zeromq in a CommonJS bundle and in an ES module.
   const ofBundle = /Manifest file not found|Dynamic require|__dirname/u.test(reason)
-    ? 'A bundle cannot contain the package zeromq: leave it out (esbuild: --external:zeromq), and install it beside the bundle. '
+    ? ' A bundle cannot contain the package zeromq: leave it out (esbuild: --external:zeromq), and install it beside the bundle.'
     : '';
-  return failure('E_TRANSPORT', `the transport ${name} cannot be loaded here (${reason}). ${ofBundle}${remedy}`, 78);
+  const fact = `the transport ${name} cannot be loaded here (${reason}).${ofBundle}${remedy}`;
+  return failure('E_TRANSPORT', { fact, advice: 'An alternative is the transport tcp.', reason: 'missing-transport' }, 78);
 }
 
 /** Creates a member's storage: files in a directory, or memory for experiments. */

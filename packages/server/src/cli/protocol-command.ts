@@ -42,8 +42,7 @@ export function protocolCommand(connection: readonly FlagDefinition[], ask: AskF
     for await (const [endpoint, problem] of ask(values, { protocol, without: values.get('without') as readonly string[] })) {
       if (problem === undefined) return print(`The cluster runs ${protocol}.`);
       const { code = '', text } = splitCode(problem);
-      if (refusals.has(code))
-        throw new CommandError(code, text.replace('the option "without"', '--without'), code === 'E_USAGE' ? 64 : 78);
+      if (refusals.has(code)) throw new CommandError(code, text, code === 'E_USAGE' ? 64 : 78);
       problems.push(`${endpoint}: ${problem}`);
     }
     const advice =

@@ -1,10 +1,11 @@
 import { isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, Transport } from '@quorate/interface';
 import * as assembly from '@quorate/member/internal';
-import { inOptionTerms, peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/internal';
+import { peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/internal';
 import type { Platform, UrlRules } from '@quorate/member/internal';
 import { clientLinkBounds, linkBounds } from '@quorate/replica';
 import { preferenceProblems } from '@quorate/replica/internal';
+import { advised } from '@quorate/interface/internal';
 import { loadTransport } from '../bootstrap/load-parts.ts';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { orThrow } from '../offline/command-error.ts';
@@ -62,9 +63,7 @@ export function partsMemberOf(options: PartOptions): PartsMember {
       : [peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules)];
   const electionTimeoutMs = (options.core === undefined ? undefined : options.electionTimeoutMs) ?? 1000;
   const report = (text: string): void =>
-    onEvent === undefined
-      ? assembly.emitWarning(inOptionTerms(text))
-      : onEvent({ type: 'log', level: 'warn', text: inOptionTerms(text), peer: undefined });
+    onEvent === undefined ? assembly.emitWarning(text) : onEvent({ type: 'log', level: 'warn', text, peer: undefined });
   const timers = { electionTimeoutMs, heartbeatMs: Math.ceil(electionTimeoutMs / 10) };
   return { name, members: Object.keys(options.members), timers, url, directory, report };
 }
@@ -170,5 +169,5 @@ export function created<Part>(part: Promise<Part>): Promise<Part> {
 
 /** Returns a result, or throws it if it is a failure, with advice that names options instead of flags. */
 export function partOrThrow<T>(result: T | Failure): T {
-  return orThrow<T>(isFailure(result) ? { ...result, text: inOptionTerms(result.text) } : result);
+  return orThrow<T>(isFailure(result) ? advised(result, 'member') : result);
 }

@@ -1,4 +1,4 @@
-import { invalidOptions, textOf } from '@quorate/interface/internal';
+import { textOf } from '@quorate/interface/internal';
 import { Certificates } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagDefinition, FlagValue } from '../cli/flag-table.ts';
@@ -196,9 +196,10 @@ function problemOf(tls: TlsOptions, flags: FlagNames): string | undefined {
     void new Certificates(tls);
     return undefined;
   } catch (error) {
-    const { code } = error as { readonly code?: string };
-    const text = textOf(error as Error).replace(invalidOptions('TLS'), '');
-    if (code !== 'E_USAGE') return text;
-    return text.replaceAll(/\b[a-z]+[A-Z]\w+/gu, (word) => (word in flags ? `--${flags[word as keyof TlsOptions]}` : word));
+    const { problems } = error as { readonly problems?: readonly string[] };
+    if (problems === undefined) return textOf(error as Error);
+    return `${problems.join('; ')}.`.replaceAll(/\b[a-z]+[A-Z]\w+/gu, (word) =>
+      word in flags ? `--${flags[word as keyof TlsOptions]}` : word,
+    );
   }
 }

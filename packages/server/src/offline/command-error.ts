@@ -1,6 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
-import { heldFileAdvice, isError, mayBeHeld } from '@quorate/interface/internal';
+import { advised, heldFileAdvice, isError, mayBeHeld } from '@quorate/interface/internal';
 import type { Problem } from '../cli/problem.ts';
 import { writableFolderAdvice } from './writable-folder.ts';
 
@@ -27,7 +27,7 @@ export function isCommandError(error: Error): error is CommandError {
 
 /** Returns `result`, or throws a {@link CommandError} if it is a failure. */
 export function orThrow<T>(result: T | Failure): T {
-  if (isFailure(result)) throw new CommandError(result.code, result.text, result.exit);
+  if (isFailure(result)) throw new CommandError(result.code, advised(result, 'operator').text, result.exit);
   return result;
 }
 

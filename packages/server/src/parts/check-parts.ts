@@ -1,4 +1,4 @@
-import { invalidOptions, isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/interface/internal';
 import { protocolsRule } from '@quorate/member/internal';
 import { resolveLimits } from '@quorate/replica/internal';
 import { protocolNames, storageNames, transportNames } from '../bootstrap/load-parts.ts';
@@ -58,7 +58,7 @@ function limitProblems(limits: unknown, prefix: string): readonly string[] {
     if (isRecord(limits)) resolveLimits(limits);
     return [];
   } catch (error) {
-    const [, text = String(error)] = (error as Error).message.split(invalidOptions('member'));
-    return [text.replaceAll('limits.', () => `${prefix}limits.`)];
+    const { problems = [String(error)] } = error as { readonly problems?: readonly string[] };
+    return [`${problems.join('; ').replaceAll('limits.', () => `${prefix}limits.`)}.`];
   }
 }

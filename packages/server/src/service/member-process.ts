@@ -26,6 +26,7 @@ import { openMetricsListener } from '../observability/metrics-listener.ts';
 import { watchServiceCertificates } from '../observability/service-certificates.ts';
 import { nodeHost } from '@quorate/host/node';
 import type { NodeHost } from '@quorate/host/node';
+import { advised, factOf } from '@quorate/interface/internal';
 import { watchProcess } from './process-events.ts';
 import { notifySystemd } from './notify-systemd.ts';
 import { readyLine } from './ready-line.ts';
@@ -152,8 +153,9 @@ class MemberProcess {
   }
 
   /** Ends the process immediately, after logging one line with the reason. Nothing more is written. */
-  fail({ code, text, exit }: Failure): void {
+  fail(failed: Failure): void {
     if (this.#finished) return;
+    const { code, text, exit } = advised(failed, 'operator');
     const line = `${code}: ${text.replaceAll(/\s*\n\s*/gu, ' | ')}`;
     if (this.#flags.logFormat === 'json') this.#output.logger.error(line, { code, exit });
     else this.#output.stderr(`${line}\n`);
@@ -163,7 +165,7 @@ class MemberProcess {
   #failOrRepair(failed: Failure): void {
     const repair = this.#selfRepair;
     if (this.#isDamaged) return;
-    if (this.#flags.selfRepair === undefined) return this.fail(withRepairAdvice(failed));
+    if (this.#flags.selfRepair === undefined) return this.fail(withRepairAdvice(failed, 'operator'));
     if (this.#finished || this.#flags.forceNewCluster === true || repair?.covers(failed) !== true) return this.fail(failed);
     this.#isDamaged = true;
     this.#closeForRepair(repair, failed).catch((error: unknown) => this.fail(failureOf(error)));
@@ -171,7 +173,7 @@ class MemberProcess {
 
   async #closeForRepair(repair: SelfRepair, failed: Failure): Promise<void> {
     if (!(await repair.noteFailure(failed))) return this.fail(failed);
-    this.#output.logger.error(`${failed.code}: ${failed.text.split('. ')[0]}. This member stops serving, and repairs itself.`);
+    this.#output.logger.error(`${failed.code}: ${factOf(failed)} This member stops serving, and repairs itself.`);
     await this.#starting;
     await this.#closeListeners();
     await this.#running?.stop(0);

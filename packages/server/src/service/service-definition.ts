@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Config, CoreKind, Host, MemberId, MessageCodec, StateMachine, Storage, Transport } from '@quorate/interface';
 import type { ClientGuard, Replica, ReplicaStatus } from '@quorate/replica';
-import type { Machines } from '@quorate/groups';
+import type { Machines, NodeTerms } from '@quorate/groups';
 import type { NodeOptions, RecordEngine, RecordKinds, ShardNode } from '@quorate/shards';
 import type { BackupDefinition } from '../backup/backup-definition.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
@@ -80,6 +80,8 @@ export interface NodeServiceDefinition<Records extends RecordKinds = RecordKinds
 > {
   /** Subcommands that the program runs instead of a node. Default: none. */
   readonly commands?: Readonly<Record<string, OfflineCommand>>;
+  /** The words with which the node's errors name what the service's users can call and set. Default: the calls and options of `openNode`. */
+  readonly terms?: NodeTerms;
   /** Returns the options of `openNode` for which a member has no flags. `machine` defaults to the node's name. */
   nodeOptions(flags: MemberFlags): Pick<NodeOptions<Records, Kinds>, OwnNodeOptions>;
   /**

@@ -8,7 +8,6 @@ import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import type { OwnParts } from '../parts/own-parts.ts';
-import { inEngineFlagTerms } from './in-engine-flag-terms.ts';
 import { serviceShards } from './node-shards.ts';
 import type { Running, StartedReplica } from './running.ts';
 import type { NodeServiceDefinition } from './service-definition.ts';
@@ -50,6 +49,8 @@ export async function startServiceNode(
     // As with members, it is the added node that checks the protection of its own address.
     urlRules: { allowsOtherSchemes: false, missingSecurity: undefined },
     memory: processMemorySource(),
+    audience: 'operator',
+    terms: definition.terms,
     startDirectory: async (own) => (directory = await startDirectory(own)).replica,
   }).catch((error: unknown) => must<never>(nodeFailure(error, 78)));
   invariant(directory !== undefined, 'a node starts its directory');
@@ -86,5 +87,5 @@ async function ownSharedStorage(parts: OwnParts, directory: string, host: Host):
 /** Converts an error of the node's own, such as `E_SERVICE` for a stored group of an unknown kind. */
 function nodeFailure(error: unknown, exit: ExitCode): Failure {
   const { code, message } = error as NodeJS.ErrnoException;
-  return code?.startsWith('E_') === true ? failure(code, inEngineFlagTerms(splitCode(message).text), exit) : failureOf(error);
+  return code?.startsWith('E_') === true ? failure(code, splitCode(message).text, exit) : failureOf(error);
 }

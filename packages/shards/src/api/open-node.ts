@@ -145,7 +145,7 @@ export async function startShardNode(
   const failed = engine && (await new Promise<Failure | undefined>((resolve) => engine.begin(shards, resolve)));
   if (failed !== undefined) {
     await Promise.allSettled([node.close()]);
-    throw errorOf(failed);
+    throw errorOf(failed, context.options.audience);
   }
   const metrics = [node.metrics.bind(node), shardMetrics(shards, engine)];
   const calls = { ...spaceCalls(shards, records), metrics: () => metrics.map((render) => render()).join('') };

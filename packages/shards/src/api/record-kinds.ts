@@ -162,8 +162,8 @@ function checked(result: unknown): RecordResult<unknown> {
 
 function plainField(value: unknown, field: string): Uint8Array | undefined {
   if (value === undefined) return undefined;
-  const problem = plainProblem(value, 'command');
-  if (problem !== undefined) throw new TypeError(`${problem.replace('command', field)}. apply may return only JSON values`);
+  const problem = plainProblem(value, 'command', field);
+  if (problem !== undefined) throw new TypeError(`${problem}. apply may return only JSON values`);
   return encodeText(JSON.stringify(value));
 }
 

@@ -1,6 +1,6 @@
-import { failure } from '@quorate/interface';
+import { failure, lostNodeAdvice } from '@quorate/interface';
 import type { Failure, SharedStorage } from '@quorate/interface';
-import { isCheckpointId, sharedStorageAdvice } from '@quorate/interface/internal';
+import { isCheckpointId } from '@quorate/interface/internal';
 import { decodeHead, engineKey } from '@quorate/replica/internal';
 import type { EngineDatabase } from './record-engine.ts';
 import { decodeStoredHead } from './stored-head.ts';
@@ -17,7 +17,7 @@ export function staleDatabase(database: EngineDatabase, storage: SharedStorage):
     const index = checkpointIndex(database, member) ?? marked.index;
     if (index >= marked.index) continue;
     const what = `the database is older than the journal: replica ${member} ends there at entry ${index}, but its log continues after entry ${marked.index}`;
-    return failure('E_DATA_OLD', `${what}. Put the newest database back. ${sharedStorageAdvice.node}`, 65);
+    return failure('E_DATA_OLD', { fact: `${what}. Put the newest database back.`, advice: lostNodeAdvice }, 65);
   }
   return undefined;
 }

@@ -82,7 +82,9 @@ export class PartitionClient {
     const isOver = (): boolean => this.isStopped || until.isCanceled?.() === true || host.monotonicMs() + 1 >= until.deadlineMs;
     const finish = (answer: Answer, isStalled = false): void =>
       done(
-        answer.is === 'blocked' && isOver() ? { is: 'error', error: this.isStopped ? stopped() : gaveUp(until) } : answer,
+        answer.is === 'blocked' && isOver()
+          ? { is: 'error', error: this.isStopped ? stopped() : gaveUp(until, this.node) }
+          : answer,
         isStalled,
       );
     const pause = (): void => void host.at(Math.min(this.backoffEnd(), until.deadlineMs), () => finish(blocked));

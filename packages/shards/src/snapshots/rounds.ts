@@ -96,7 +96,7 @@ export class Rounds {
       const retryMs = host.monotonicMs() + electionTimeoutMs / 40;
       if (retryMs < round.deadlineMs && round.isCanceled?.() !== true)
         return void host.at(retryMs, () => this.pin(group, round, done, tries + 1));
-      const text = `no replica of ${partitionName(group)} answered in time: ${why.replace(/\.$/u, '')}. See its health in listGroups.`;
+      const text = `no replica of ${partitionName(group)} answered in time: ${why.replace(/\.$/u, '')}. See its health in ${this.node.terms.groupList}.`;
       return done(notApplied('E_UNAVAILABLE', text));
     };
     const candidates = this.candidatesFor(group, round.holders.get(group));

@@ -91,7 +91,7 @@ export class HotKeyQueue {
     this.isDue = false;
     for (const call of this.waiting.splice(0)) {
       if (this.isStopped || now >= call.giveUpMs || call.until.isCanceled?.() === true) {
-        call.done(this.isStopped ? stopped() : gaveUp(call.until));
+        call.done(this.isStopped ? stopped() : gaveUp(call.until, this.context.node));
         continue;
       }
       // Calls on a single key take no locks, so they alone do not keep it hot.

@@ -159,7 +159,10 @@ export class Transaction {
     if (error?.outcome === 'not-applied') return error.code === 'E_OVERLOADED' ? this.backOff(error) : this.done(error);
     if (error !== undefined && this.isLate())
       return this.done(
-        notApplied('E_TIMEOUT', 'a partition did not answer in time. See its health in listGroups, and try again.'),
+        notApplied(
+          'E_TIMEOUT',
+          `a partition did not answer in time. See its health in ${this.context.node.terms.groupList}, and try again.`,
+        ),
       );
     const failures: StepFailure[] = [];
     let blocked: { readonly group: GroupId; readonly space: SpaceId; readonly answer: Blocked } | undefined;
@@ -229,7 +232,7 @@ export class Transaction {
 
   private retry(again = (): void => this.start()): void {
     if (this.context.client.isStopped) this.done(stopped());
-    else if (this.isLate() || this.until.isCanceled?.() === true) this.done(gaveUp(this.until));
+    else if (this.isLate() || this.until.isCanceled?.() === true) this.done(gaveUp(this.until, this.context.node));
     else again();
   }
 

@@ -1,6 +1,5 @@
-import { describeMachine, failure, isSameMachine, lostDataAdvice, machineMismatchText } from '@quorate/interface';
+import { describeMachine, failure, isSameMachine, lostData, machineMismatchText } from '@quorate/interface';
 import type { Crc32, ExpectedIdentity, Failure, Identity, MachineName, QuorumSizes } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
 import { encodeChecked, parseChecked } from '../format/checked-json.ts';
 import { earlierSuffix, snapshotSuffix } from '../snapshots/snapshot-file.ts';
 
@@ -87,7 +86,7 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
     return refused(
       'E_PROTOCOL',
       { field: 'protocol', got: protocol, allowed: expected.protocol },
-      `${advice.useFirstProtocol.operator}, or another data directory.`,
+      { reason: 'other-protocol', advice: 'Use the protocol that wrote it, or another data directory.' },
     );
   if (isBound && protocolFormat > expected.formatVersion)
     return newer({ field: 'protocol format', got: protocolFormat, allowed: expected.formatVersion }, path);
@@ -95,7 +94,11 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
     return refused(
       'E_CLUSTER_ID',
       { field: 'cluster id', got: clusterId, allowed: expected.clusterId },
-      `It belongs to ${String(name)}: ${advice.useFirstCluster.operator}, or another data directory.`,
+      {
+        reason: 'other-cluster',
+        fields: { owner: String(name) },
+        advice: `It belongs to ${String(name)}: use the name, the members and the token of its first start, or another data directory.`,
+      },
     );
   if (member !== expected.member) {
     const mine = {
@@ -103,7 +106,8 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
       got: `${typeof member === 'number' ? member.toString(16) : String(member)} (${String(name)})`,
       allowed: `${expected.member.toString(16)} (${expected.name})`,
     };
-    return refused('E_MEMBER_ID', mine, `${advice.useFirstName.operator}, or another data directory.`);
+    const advice = 'Use the name and the peer URLs of its first start, or another data directory.';
+    return refused('E_MEMBER_ID', mine, { reason: 'other-member', advice });
   }
   return identityOf(fields) ?? damaged(path);
 }
@@ -174,9 +178,13 @@ interface Difference {
   readonly allowed: unknown;
 }
 
-function refused(code: string, { field, got, allowed }: Difference, advice: string): Failure {
+function refused(
+  code: string,
+  { field, got, allowed }: Difference,
+  remedy: Pick<Failure, 'reason' | 'fields'> & { readonly advice: string },
+): Failure {
   const what = `the data directory was created with other settings (its ${field} is ${String(got)}, expected ${String(allowed)})`;
-  return failure(code, `${what}. ${advice}`, 78);
+  return failure(code, { fact: `${what}.`, ...remedy }, 78);
 }
 
 function newer({ field, got, allowed }: Difference, path: string): Failure {
@@ -186,5 +194,5 @@ function newer({ field, got, allowed }: Difference, path: string): Failure {
 
 function damaged(path: string): Failure {
   const what = `the identity file ${path} is damaged (wrong checksum or invalid fields)`;
-  return failure('E_IDENTITY_DAMAGED', `${what}. ${lostDataAdvice}`, 65);
+  return lostData('E_IDENTITY_DAMAGED', `${what}.`);
 }

@@ -1,6 +1,5 @@
 import { decodeConfig, decodeText, encodeConfig, encodeText, failure, isFailure } from '@quorate/interface';
 import type { Config, Crc32, Disk, Failure, StorageMark, StoredMember } from '@quorate/interface';
-import { advice } from '@quorate/interface/internal';
 import { decodeOwner } from './identity-file.ts';
 import { makeDataDirectory } from './make-directory.ts';
 import { inOrder } from '../io/loop.ts';
@@ -84,13 +83,7 @@ export function writeMark({ disk, directory }: Location, mark: StorageMark, isSe
 function makeDirectory(disk: Disk, directory: string, done: Done): void {
   makeDataDirectory(disk, directory, (failed) => {
     if (failed === undefined) return done();
-    const [cause] = failed.text.split('. ');
-    done(
-      failure(
-        'E_DATA_DIR',
-        `${directory} cannot be written (${cause}). ${advice.correctDirectory.operator}, or its permissions.`,
-        78,
-      ),
-    );
+    const fact = `${directory} cannot be written: ${failed.fact ?? failed.text}`;
+    done(failure('E_DATA_DIR', { fact, advice: 'Correct the path, or its permissions.', reason: 'unwritable-directory' }, 78));
   });
 }

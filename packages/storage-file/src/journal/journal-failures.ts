@@ -1,4 +1,4 @@
-import { failure, lostDataAdvice } from '@quorate/interface';
+import { failure, lostData } from '@quorate/interface';
 import type { Failure, Index } from '@quorate/interface';
 import { metVersion } from '../format/batch-format.ts';
 
@@ -14,7 +14,7 @@ export function corrupt(
   let range = '';
   if (after !== undefined)
     range = upTo === undefined || upTo <= after ? `, entries after ${after}` : `, entries ${after + 1} to ${upTo}`;
-  return failure('E_JOURNAL_CORRUPT', `${what} (file ${path}, offset ${offset}${range}). ${lostDataAdvice}`, 65);
+  return lostData('E_JOURNAL_CORRUPT', `${what} (file ${path}, offset ${offset}${range}).`);
 }
 
 /**
@@ -36,18 +36,16 @@ export function newerFormat(path: string, offset: number, newest: number = metVe
 
 /** The failure for a segment of another member's journal. */
 export function foreignSegment(path: string, offset: number): Failure {
-  return failure(
+  return lostData(
     'E_JOURNAL_FOREIGN',
-    `a journal segment belongs to another member or group (file ${path}, offset ${offset}). Put back this member's own file, if it exists. ${lostDataAdvice}`,
-    65,
+    `a journal segment belongs to another member or group (file ${path}, offset ${offset}). Put back this member's own file, if it exists.`,
   );
 }
 
 /** The failure for a missing segment. */
 export function missingSegment(directory: string, name: string): Failure {
-  return failure(
+  return lostData(
     'E_JOURNAL_MISSING',
-    `a journal segment is missing (file ${directory}/${name}). Put the file back, if it exists. ${lostDataAdvice}`,
-    65,
+    `a journal segment is missing (file ${directory}/${name}). Put the file back, if it exists.`,
   );
 }

@@ -156,12 +156,14 @@ export class DirectoryLock {
 
 function lockedBy(file: string, holder: LockHolder): Failure {
   if (holder.pid === process.pid && holder.boot === thisProcess().boot && isRunning(holder))
-    return locked(file, 'this process', 'Close the member that has it open');
-  return locked(file, `process ${holder.pid}${isRunning(holder) ? '' : ' of another container or machine'}`);
+    return locked(file, 'this process', 'locked-by-self');
+  return locked(file, `process ${holder.pid}${isRunning(holder) ? '' : ' of another container or machine'}`, 'locked-by-other');
 }
 
 /** Returns the failure for a directory that is locked. `holder` describes the process that holds the lock. */
-export function locked(file: string, holder: string, advice = 'Stop that process'): Failure {
-  const what = `the data directory ${path.dirname(file)} is in use by ${holder}`;
-  return failure('E_DATA_LOCKED', `${what}. ${advice}, or give this member a directory of its own.`, 78);
+export function locked(file: string, holder: string, reason?: 'locked-by-self' | 'locked-by-other'): Failure {
+  const fact = `the data directory ${path.dirname(file)} is in use by ${holder}.`;
+  const first = reason === 'locked-by-self' ? 'Close the member that has it open' : 'Stop that process';
+  const advice = `${first}, or give this member a directory of its own.`;
+  return failure('E_DATA_LOCKED', { fact, advice, ...(reason && { reason }) }, 78);
 }

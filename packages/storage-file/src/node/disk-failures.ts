@@ -45,7 +45,7 @@ export function diskFailure(
 ): Failure {
   const usual = mayBeHeld(error, process.platform) ? held : (mappings[error.code ?? ''] ?? otherwise);
   const { code, advice, exit } = error.lacksDirectorySync === true ? unsynced : usual;
-  return failure(code, `cannot ${operation} ${path} (got ${error.code ?? error.message}). ${advice}`, exit);
+  return failure(code, { fact: `cannot ${operation} ${path} (got ${error.code ?? error.message}).`, advice }, exit);
 }
 
 /** Returns a failure if Node's permission model bars this path. Node would throw that error instead of passing it to the callback. */

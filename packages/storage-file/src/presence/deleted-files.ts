@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { failure, isFailure, lostData } from '@quorate/interface';
 import type { Disk, Failure } from '@quorate/interface';
 import { loop } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
@@ -52,7 +52,7 @@ export class DeletedFiles {
       for (const file of deleted) file.repair(deletion(file));
       done(() => {
         const lost = deleted.find((file) => file.isNeeded());
-        return lost && deletion(lost, `and was not written anew before the end. ${lostDataAdvice}`);
+        return lost && lostData(deletionCode(lost), `${lost.path} was deleted, and was not written anew before the end.`);
       });
     });
   }
@@ -73,7 +73,10 @@ export class DeletedFiles {
   }
 }
 
-function deletion({ path }: ScrubTarget, consequence = 'so it is written anew from memory.'): Failure {
-  const code = snapshotIdOf(path) === undefined ? 'E_DISK_MISSING' : 'E_SNAP_MISSING';
-  return failure(code, `${path} was deleted, ${consequence}`, 65);
+function deletion(file: ScrubTarget): Failure {
+  return failure(deletionCode(file), `${file.path} was deleted, so it is written anew from memory.`, 65);
+}
+
+function deletionCode({ path }: ScrubTarget): string {
+  return snapshotIdOf(path) === undefined ? 'E_DISK_MISSING' : 'E_SNAP_MISSING';
 }

@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure, lostData } from '@quorate/interface';
 import type { Disk, Failure, MemberId } from '@quorate/interface';
 import { inOrder } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
@@ -105,13 +105,7 @@ export class Inventory {
 export function checkUnused(location: Location, done: Done): void {
   const { disk, directory } = location;
   const refuse = (used: string): void =>
-    done(
-      failure(
-        'E_IDENTITY_MISSING',
-        `the identity file ${directory}/identity is missing although there is ${used}. ${lostDataAdvice}`,
-        65,
-      ),
-    );
+    done(lostData('E_IDENTITY_MISSING', `the identity file ${directory}/identity is missing although there is ${used}.`));
   findUsedFile(location, (used, names = []) => {
     if (typeof used === 'string') return refuse(used);
     if (used !== undefined || !names.includes('repair')) return done(used);
@@ -145,9 +139,5 @@ function findUsedFile(
 
 /** A volume that is not mounted looks the same, so this is the code for which self-repair needs its opt-in. */
 export function stale(what: string): Failure {
-  return failure(
-    'E_DATA_OLD',
-    `${what}. Nothing was changed. Mount its volume, or put the newest files back. ${lostDataAdvice}`,
-    65,
-  );
+  return lostData('E_DATA_OLD', `${what}. Nothing was changed. Mount its volume, or put the newest files back.`);
 }

@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure, lostData } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { headerBytes, markBytes, writeMark } from '../format/batch-format.ts';
 import { readCleanMarker } from '../journal/clean-marker.ts';
@@ -93,8 +93,8 @@ function missingBatches(
   if (marker === undefined || marker.sequence < state.sequence || marker.sequence === 0) return undefined;
   const tail = segments[usedCount - 1];
   if (tail === undefined) {
-    const text = `the journal is empty, but batch ${marker.sequence} had been written before its last shutdown (directory ${directory}). Put its segments back, if they exist. ${lostDataAdvice}`;
-    return failure('E_JOURNAL_MISSING', text, 65);
+    const text = `the journal is empty, but batch ${marker.sequence} had been written before its last shutdown (directory ${directory}). Put its segments back, if they exist.`;
+    return lostData('E_JOURNAL_MISSING', text);
   }
   if (marker.sequence === state.sequence && marker.hash === state.chain) return undefined;
   return corrupt(

@@ -1,4 +1,4 @@
-import { isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure } from '@quorate/interface';
 import type { Disk, Failure, ScrubEvent } from '@quorate/interface';
 import { firstScrubDelayMs } from '@quorate/interface/internal';
 import { loop } from '../io/loop.ts';
@@ -123,7 +123,7 @@ export class Scrub {
     const { path } = target;
     if (this.#damaged.has(path)) return;
     this.#damaged.add(path);
-    const what = damage.text.replace(lostDataAdvice, 'Check the disk.');
+    const what = damage.reason === 'lost-data' ? `${damage.fact} Check the disk.` : damage.text;
     this.#report({ type: 'found', text: `${damage.code}: found damage, and began to repair it: ${what}` });
     const attempt = (retryMs: number): void => {
       if (target.isNeeded() || target.lingers?.() === true) {

@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure, lostData } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { isCheckpointId } from '@quorate/interface/internal';
 import { headerBytes } from '../format/batch-format.ts';
@@ -56,7 +56,7 @@ export function snapshotTargets(
         const isMissing = chunk.code === 'E_DISK_MISSING';
         // The bytes of a member's own checkpoint are in its state machine's engine.
         if (isMissing && isCheckpointId(meta.id)) return done();
-        done(isMissing ? failure('E_SNAP_MISSING', `the snapshot ${path} is missing. ${lostDataAdvice}`, 65) : chunk);
+        done(isMissing ? lostData('E_SNAP_MISSING', `the snapshot ${path} is missing.`) : chunk);
       }),
     );
   };

@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { isFailure, lostData } from '@quorate/interface';
 import type { Failure, Host, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
 import { isCheckpointId, isOwnSnapshotId } from '@quorate/interface/internal';
 import { inOrder } from '../io/loop.ts';
@@ -61,7 +61,7 @@ export class SnapshotFolders {
     const what = `the snapshot ${snapshotPath(folder, marked)}, which the journal continues from, is missing`;
     const advice =
       'Put the file back, or create it empty to give up only that replica, which a quorum of its group then replaces';
-    return failure('E_SNAP_MISSING', `${what}. Nothing was changed. ${advice}. ${lostDataAdvice}`, 65);
+    return lostData('E_SNAP_MISSING', `${what}. Nothing was changed. ${advice}.`);
   }
 
   /** Finds the folders, and removes what a crash has left behind: unfinished snapshots, and the folders of dropped replicas. */

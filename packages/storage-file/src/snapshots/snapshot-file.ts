@@ -1,4 +1,4 @@
-import { failure, isFailure, lostDataAdvice } from '@quorate/interface';
+import { failure, isFailure, lostData } from '@quorate/interface';
 import type { Disk, Failure, SnapshotMeta } from '@quorate/interface';
 import { padded } from '../format/batch-format.ts';
 import { decodeMeta, encodeMeta } from '../format/snapshot-meta.ts';
@@ -103,7 +103,7 @@ export function readTrailer(
 /** The failure for bytes that do not match their checksum. */
 export function damagedSnapshot(path: string, offset: number): Failure {
   const what = `the snapshot is damaged or truncated (checksum mismatch in file ${path}, offset ${offset})`;
-  return failure('E_SNAP_DAMAGED', `${what}. ${lostDataAdvice}`, 65);
+  return lostData('E_SNAP_DAMAGED', `${what}.`);
 }
 
 function newerSnapshot(path: string, got: number): Failure {

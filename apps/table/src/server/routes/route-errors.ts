@@ -1,5 +1,4 @@
 import { ConsensusError } from '@quorate/interface';
-import { nodeAdvice, placementAdvice, translator } from '@quorate/interface/internal';
 import { CommandError, httpErrorOf } from '@quorate/server/service';
 import type { HttpError } from '@quorate/server/service';
 import { ApiError } from '../../errors.ts';
@@ -17,9 +16,6 @@ export class RouteError extends Error implements HttpError {
   }
 }
 
-const inTermsOfRoutes = translator(Object.values(nodeAdvice), ['node'], 'operator');
-const inTermsOfTags = translator(Object.values({ ...nodeAdvice, ...placementAdvice }), ['node'], 'operator');
-
 /** Converts what a route has thrown. Returns undefined for an error that nobody expected. */
 export function routeErrorOf(error: unknown): HttpError | undefined {
   if (error instanceof RouteError) return error;
@@ -32,11 +28,9 @@ export function routeErrorOf(error: unknown): HttpError | undefined {
     );
   if (!(error instanceof ConsensusError)) return undefined;
   const { status, ...fields } = httpErrorOf(error);
-  const message = error.code === 'E_PLACEMENT' ? inTermsOfTags(error.message) : inTermsOfRoutes(error.message);
   if (error.code === 'E_NO_SPACE') return { ...fields, status: 404 };
   return {
     ...fields,
-    message,
     status: ['E_USAGE', 'E_SPACE_EXISTS', 'E_PLACEMENT', 'E_ABORTED'].includes(error.code) ? 409 : status,
   };
 }

@@ -3,6 +3,7 @@ import type { VotersNeeded } from '../requirements.ts';
 import { Topology } from './topology.ts';
 import type { Rule, Voter } from './topology.ts';
 import type { PlacerGroup, PlacerNode } from './view.ts';
+import type { NodeTerms } from '../../node/node-terms.ts';
 
 /**
  * How a group is doing.
@@ -23,13 +24,17 @@ export interface HealthReport {
 }
 
 /** Returns a function that judges groups on these nodes. Use one for all groups of a list, because it indexes the nodes. */
-export function healthJudge(nodes: readonly PlacerNode[], votersNeeded?: VotersNeeded): (group: PlacerGroup) => HealthReport {
+export function healthJudge(
+  nodes: readonly PlacerNode[],
+  votersNeeded?: VotersNeeded,
+  terms?: NodeTerms,
+): (group: PlacerGroup) => HealthReport {
   const topology = new Topology(nodes, votersNeeded);
   const isLone = nodes.filter(({ isDraining }) => !isDraining).length <= 1;
   const judge = (group: PlacerGroup, rule: Rule, voters: readonly Voter[]): HealthReport => {
     if (voters.length === 0) {
       const problem =
-        group.machine === undefined ? undefined : placementProblem(group.placement, group.machine, nodes, votersNeeded);
+        group.machine === undefined ? undefined : placementProblem(group.placement, group.machine, nodes, votersNeeded, terms);
       return { health: 'no-quorum', reason: `the group has not been placed yet${problem === undefined ? '.' : `: ${problem}`}` };
     }
     const absent = voters.filter(({ state }) => state !== 'up');

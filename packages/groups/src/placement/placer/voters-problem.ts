@@ -1,10 +1,11 @@
-import { placementAdvice } from '@quorate/interface/internal';
 import { describeMachine } from '../../directory/partition-names.ts';
 import type { NodeId } from '../../identifiers.ts';
 import { describeFull, failureDomains, runs } from '../requirements.ts';
 import type { VotersNeeded } from '../requirements.ts';
 import { Topology } from './topology.ts';
 import type { PlacerGroup, PlacerNode } from './view.ts';
+import { programTerms } from '../../node/node-terms.ts';
+import type { NodeTerms } from '../../node/node-terms.ts';
 
 /** Returns why a new group would not be placed, if that is because nodes are full. */
 export function roomProblem(
@@ -23,6 +24,7 @@ export function votersProblem(
   chosen: readonly NodeId[],
   nodes: readonly PlacerNode[],
   votersNeeded?: VotersNeeded,
+  terms: NodeTerms = programTerms,
 ): string | undefined {
   const topology = new Topology(nodes, votersNeeded);
   const rule = topology.ruleOf(group);
@@ -33,7 +35,7 @@ export function votersProblem(
     if (node === undefined) return 'one of the nodes is not in the cluster. List the nodes, and choose among them.';
     if (node.isDraining) return `${node.name} is draining. Choose another node.`;
     if (!runs(node, group.machine))
-      return `${node.name} does not have ${describeMachine(group.machine ?? '')}. Choose another node.`;
+      return `${node.name} does not have ${describeMachine(group.machine ?? '', terms)}. Choose another node.`;
     return `${node.name} is in "${node.region}", outside the group's regions. ${advice}`;
   }
   const wanted = topology.wantedVoters(rule, []);
@@ -43,5 +45,5 @@ export function votersProblem(
     return `on these nodes the group would not survive the loss of a ${failureDomains[level - 1]}. ${advice}`;
   const { leaderRegion } = group.placement;
   if (leaderRegion === undefined || sites.some(({ node }) => node?.region === leaderRegion)) return undefined;
-  return `none of the nodes is in the ${placementAdvice.leaderRegion.node} "${leaderRegion}". ${advice}`;
+  return `none of the nodes is in the ${terms.leaderRegion} "${leaderRegion}". ${advice}`;
 }

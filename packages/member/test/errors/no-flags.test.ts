@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { inOptionTerms } from '../../src/errors/option-terms.ts';
+import { adviceFor } from '@quorate/interface/internal';
 
 const packages = new URL('../../../', import.meta.url);
 // Node's own flags apply to a program that embeds a member too.
@@ -10,20 +10,18 @@ const commandLine = /(?<![\w\])-]|NODE_OPTIONS=|Node without )--(?!this|allow-ne
 function adviceIn(name: string): string[] {
   const sources = new URL(`${name}/src/`, packages);
   return readdirSync(sources, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts') && !/^generated|option-terms/u.test(path))
+    .filter((path) => path.endsWith('.ts') && !/^generated|member-advice/u.test(path))
     .flatMap((path) => readFileSync(new URL(path, sources), 'utf8').split('\n'))
     .filter((line) => !/^\s*(?:\/\/|\/?\*)/u.test(line) && /['`]/u.test(line) && commandLine.test(line));
 }
 
 test('no text that can reach an embedded member advises a flag or etcdctl', () => {
   const parts = readdirSync(packages).filter((name) => !['server', 'simulator', 'testing'].includes(name));
-  const advice = parts.flatMap(adviceIn);
-  expect(advice.length).toBeGreaterThan(10);
-  expect(advice.map(inOptionTerms).filter((line) => commandLine.test(line))).toEqual([]);
+  expect(parts.flatMap(adviceIn)).toEqual([]);
+  expect(adviceIn('server').length).toBeGreaterThan(10);
 });
 
-test('a path that looks like a flag is left alone', () => {
-  expect(inOptionTerms('/srv/my--data-dir/n1--name is locked. Correct --data-dir.')).toBe(
-    '/srv/my--data-dir/n1--name is locked. Correct the option "directory".',
-  );
+test.each(['operator', 'member', 'node'] as const)('only the advice for an operator names flags: %s', (audience) => {
+  const texts = Object.values(adviceFor(audience)).map((entry) => (typeof entry === 'string' ? entry : entry(7 as never)));
+  expect(texts.some((text) => commandLine.test(text))).toBe(audience === 'operator');
 });
