@@ -412,7 +412,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/groups
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../../packages/interface
       '@quorate/kv':
         specifier: workspace:^
@@ -432,6 +432,9 @@ importers:
       '@quorate/raft':
         specifier: workspace:^
         version: link:../../packages/raft
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../../packages/runtime
       '@quorate/server':
         specifier: workspace:*
         version: link:../../packages/server
@@ -442,7 +445,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/simulator
       '@quorate/storage-file':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../../packages/storage-file
       '@quorate/storage-memory':
         specifier: workspace:^
@@ -551,7 +554,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/failure-detector
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../../packages/interface
       '@quorate/replica':
         specifier: workspace:*
@@ -629,11 +632,14 @@ importers:
         specifier: workspace:^
         version: link:../../packages/http2-server
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../../packages/interface
       '@quorate/replica':
         specifier: workspace:*
         version: link:../../packages/replica
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../../packages/runtime
       '@quorate/server':
         specifier: workspace:*
         version: link:../../packages/server
@@ -679,6 +685,9 @@ importers:
       '@quorate/replica':
         specifier: workspace:*
         version: link:../../packages/replica
+      '@quorate/runtime':
+        specifier: workspace:^
+        version: link:../../packages/runtime
       '@quorate/server':
         specifier: workspace:*
         version: link:../../packages/server
@@ -788,7 +797,7 @@ importers:
         specifier: workspace:^
         version: link:../../packages/host
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../../packages/interface
       '@quorate/kv':
         specifier: workspace:*
@@ -808,6 +817,9 @@ importers:
       '@quorate/replica':
         specifier: workspace:*
         version: link:../../packages/replica
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../../packages/runtime
       '@quorate/server':
         specifier: workspace:*
         version: link:../../packages/server
@@ -851,8 +863,11 @@ importers:
         specifier: workspace:^
         version: link:../../packages/groups
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../../packages/interface
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../../packages/runtime
       '@quorate/server':
         specifier: workspace:*
         version: link:../../packages/server
@@ -897,8 +912,11 @@ importers:
   packages/client:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../runtime
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -914,6 +932,9 @@ importers:
       '@quorate/interface':
         specifier: workspace:^
         version: link:../interface
+      '@quorate/runtime':
+        specifier: workspace:^
+        version: link:../runtime
       protobufjs:
         specifier: 'catalog:'
         version: 8.8.1
@@ -951,8 +972,11 @@ importers:
   packages/engine-rocksdb:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       '@quorate/shards':
         specifier: workspace:*
         version: link:../shards
@@ -1021,7 +1045,7 @@ importers:
         specifier: workspace:^
         version: link:../failure-detector
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
       '@quorate/member':
         specifier: workspace:*
@@ -1029,6 +1053,9 @@ importers:
       '@quorate/replica':
         specifier: workspace:*
         version: link:../replica
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../runtime
     devDependencies:
       '@quorate/conformance':
         specifier: workspace:^
@@ -1131,7 +1158,7 @@ importers:
   packages/links:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
     devDependencies:
       '@types/node':
@@ -1155,11 +1182,14 @@ importers:
         specifier: workspace:^
         version: link:../failure-detector
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
       '@quorate/replica':
         specifier: workspace:*
         version: link:../replica
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../runtime
     devDependencies:
       '@quorate/multi-paxos':
         specifier: workspace:^
@@ -1268,8 +1298,11 @@ importers:
         specifier: 'catalog:'
         version: 2.5.1
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../runtime
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -1292,6 +1325,24 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@types/node@26.6.13)(@vitest/coverage-v8@5.1.2)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
+    linkDirectory: false
+    publishDirectory: .cache/package
+
+  packages/runtime:
+    dependencies:
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../interface
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.13
+      fast-check:
+        specifier: 'catalog:'
+        version: 5.0.1
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@types/node@26.6.13)(@vitest/coverage-v8@5.1.2)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
@@ -1330,11 +1381,14 @@ importers:
       '@quorate/replica':
         specifier: workspace:*
         version: link:../replica
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       '@quorate/shards':
         specifier: workspace:*
         version: link:../shards
       '@quorate/storage-file':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../storage-file
       '@quorate/storage-memory':
         specifier: workspace:^
@@ -1371,7 +1425,7 @@ importers:
         specifier: workspace:*
         version: link:../groups
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
       '@quorate/member':
         specifier: workspace:*
@@ -1379,6 +1433,9 @@ importers:
       '@quorate/replica':
         specifier: workspace:*
         version: link:../replica
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       sorted-btree:
         specifier: 'catalog:'
         version: 2.1.0
@@ -1416,11 +1473,14 @@ importers:
   packages/simulator:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
       '@quorate/replica':
         specifier: workspace:*
         version: link:../replica
+      '@quorate/runtime':
+        specifier: workspace:^
+        version: link:../runtime
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -1437,7 +1497,7 @@ importers:
   packages/storage-file:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
     devDependencies:
       '@quorate/conformance':
@@ -1458,7 +1518,7 @@ importers:
   packages/storage-memory:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
     devDependencies:
       '@quorate/conformance':
@@ -1499,6 +1559,9 @@ importers:
       '@quorate/replica':
         specifier: workspace:^
         version: link:../replica
+      '@quorate/runtime':
+        specifier: workspace:*
+        version: link:../runtime
       '@quorate/simulator':
         specifier: workspace:*
         version: link:../simulator
@@ -1527,7 +1590,7 @@ importers:
   packages/transport-memory:
     dependencies:
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
     devDependencies:
       '@quorate/conformance':
@@ -1661,6 +1724,9 @@ importers:
       '@quorate/health':
         specifier: workspace:^
         version: link:../../apps/health
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../../packages/interface
       '@quorate/kv':
         specifier: workspace:^
         version: link:../../apps/kv
@@ -1733,6 +1799,9 @@ importers:
       '@quorate/replica':
         specifier: workspace:^
         version: link:../../packages/replica
+      '@quorate/runtime':
+        specifier: workspace:^
+        version: link:../../packages/runtime
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
@@ -2013,6 +2082,9 @@ importers:
       '@arethetypeswrong/core':
         specifier: 'catalog:'
         version: 0.18.5
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../../packages/interface
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -2045,6 +2117,9 @@ importers:
         specifier: 'catalog:'
         version: 0.166.0
     devDependencies:
+      '@quorate/interface':
+        specifier: workspace:^
+        version: link:../../packages/interface
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13

@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { scaledWaitMs } from '@quorate/runtime/internal';
 import type { ShardNode } from '@quorate/shards';
 import type { Catalog } from './storage/catalog.ts';
 import type { recordKinds } from './storage/record-kinds.ts';

@@ -1,6 +1,7 @@
 import { at, consensusErrorCodes, decodeText } from '@quorate/interface';
-import { reportedMethods, splitCode } from '@quorate/interface/internal';
-import type { ClientResults, ConsensusErrorCode, MemberId, ReadReport } from '@quorate/interface';
+import type { ConsensusErrorCode, MemberId, ReadReport } from '@quorate/interface';
+import type { ClientResults } from '@quorate/runtime';
+import { reportedMethods, splitCode } from '@quorate/runtime/internal';
 
 /** A member's reply to one operation. `code` is undefined on success. */
 export interface Answer {

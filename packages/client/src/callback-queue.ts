@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Host, Outcome, ReadReport } from '@quorate/interface';
-import { receivedError } from '@quorate/interface/internal';
+import { receivedError } from '@quorate/runtime/internal';
 import type { Done, Operation, Reason } from './operation.ts';
 
 interface PendingCallback {

@@ -1,3 +1,5 @@
+import { checkOptionNames } from '@quorate/interface';
+import type { ReadChoice, ReadLevel } from '@quorate/interface';
 import {
   checkBytes,
   checkCallback,
@@ -5,13 +7,11 @@ import {
   checkCommandId,
   checkListenerOptionNames,
   checkMilliseconds,
-  checkOptionNames,
   checkReadChoice,
   checkReadLevel,
   executeOptionNames,
   readOptionNames,
-} from '@quorate/interface/internal';
-import type { ReadChoice, ReadLevel } from '@quorate/interface';
+} from '@quorate/runtime/internal';
 import { NativeClient } from './native-client.ts';
 import type { ClientStatus } from './client-status.ts';
 import type { Done, Operation } from './operation.ts';

@@ -1,6 +1,7 @@
-import { frameTypes, parseFrame } from '@quorate/interface';
-import { Alarm, fragmentsBit, frameHead, pacedClientVersion, PacedTransport } from '@quorate/interface/internal';
-import type { Admission, Hello, LinkId, MemberId, RuntimeMessage, TransportHandlers } from '@quorate/interface';
+import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import type { Admission, LinkId, MemberId, TransportHandlers } from '@quorate/interface';
+import type { Hello, RuntimeMessage } from '@quorate/runtime';
+import { Alarm, fragmentsBit, pacedClientVersion, PacedTransport } from '@quorate/runtime/internal';
 import { EndpointList } from './endpoint-list.ts';
 import { KnownCluster } from './known-cluster.ts';
 import type { ResolvedClientOptions } from './options.ts';

@@ -1,4 +1,4 @@
-import { ShortTimeout } from '@quorate/interface/internal';
+import { ShortTimeout } from '@quorate/runtime/internal';
 import type { Operation, Reason } from './operation.ts';
 
 /** The fractions of this number's multiples are spread evenly. */

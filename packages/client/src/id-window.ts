@@ -1,4 +1,4 @@
-import type { ClientCommands } from '@quorate/interface';
+import type { ClientCommands } from '@quorate/runtime';
 import { isRetryable, refusalText } from './answer.ts';
 import type { Answer } from './answer.ts';
 import type { CallbackQueue } from './callback-queue.ts';

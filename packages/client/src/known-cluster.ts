@@ -1,4 +1,5 @@
-import type { Hello, MemberId } from '@quorate/interface';
+import type { MemberId } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 
 /**
  * Recognizes the cluster that a client has met. The cluster id is computed from the settings, so a cluster that starts again without its

@@ -1,4 +1,5 @@
-import type { ClientLoggedIn, ClientLogin, Host } from '@quorate/interface';
+import type { Host } from '@quorate/interface';
+import type { ClientLoggedIn, ClientLogin } from '@quorate/runtime';
 import { isRetryable } from './answer.ts';
 import type { Answer } from './answer.ts';
 import type { Reason } from './operation.ts';

@@ -1,5 +1,6 @@
-import type { ClientLoggedIn, ClientResults, ReadChoice, RuntimeMessage, SessionOpened } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import type { ReadChoice } from '@quorate/interface';
+import type { ClientLoggedIn, ClientResults, RuntimeMessage, SessionOpened } from '@quorate/runtime';
+import { Alarm } from '@quorate/runtime/internal';
 import { answersOf, isRetryable } from './answer.ts';
 import { CommandWindow } from './command-window.ts';
 import { Connection } from './connection.ts';

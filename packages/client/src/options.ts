@@ -1,5 +1,6 @@
 import { ConsensusError, resolveOptions } from '@quorate/interface';
-import type { Host, MessageCodec, OptionTable, RuntimeMessage, Transport } from '@quorate/interface';
+import type { Host, MessageCodec, OptionTable, Transport } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 
 /** The options of {@link createClient}. */
 export interface ClientOptions {

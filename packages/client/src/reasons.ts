@@ -1,5 +1,5 @@
 import type { ConsensusErrorCode } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { splitCode } from '@quorate/runtime/internal';
 import type { Reason } from './operation.ts';
 
 export function reasonOf(code: ConsensusErrorCode, text: string): Reason {

@@ -1,4 +1,4 @@
-import type { Hello } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import type { Operation, Reason } from './operation.ts';
 import { reasonOf } from './reasons.ts';
 

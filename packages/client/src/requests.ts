@@ -1,4 +1,4 @@
-import type { ClientCommands, ClientQueries } from '@quorate/interface';
+import type { ClientCommands, ClientQueries } from '@quorate/runtime';
 import type { CommandRun } from './command-window.ts';
 import type { Operation } from './operation.ts';
 import type { QueryRun } from './query-window.ts';

@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { ResolvedClientOptions } from './options.ts';
 
 /** The transport's id of the lone endpoint. The dials of a scout have the following ones. */

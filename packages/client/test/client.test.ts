@@ -1,5 +1,5 @@
 import { at } from '@quorate/interface';
-import type { ClientCommands } from '@quorate/interface';
+import type { ClientCommands } from '@quorate/runtime';
 import { describe, expect, test } from 'vitest';
 import { scenario } from './fixtures/scenario.ts';
 

@@ -1,11 +1,5 @@
-import {
-  consensusErrorCodes,
-  invariant,
-  type ClientQueries,
-  type ConsensusErrorCode,
-  type MessageCodec,
-  type RuntimeMessage,
-} from '@quorate/interface';
+import { type ConsensusErrorCode, consensusErrorCodes, invariant, type MessageCodec } from '@quorate/interface';
+import { type ClientQueries, type RuntimeMessage } from '@quorate/runtime';
 import { readRuntimeHead, writeRuntimeHead, type ClientCommandsHead, type RuntimeHead } from './generated/runtime.ts';
 import { decodeWith } from './message-type.ts';
 import { encodeWith } from './protobuf-writer.ts';

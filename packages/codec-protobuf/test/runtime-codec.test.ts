@@ -1,4 +1,5 @@
-import { consensusErrorCodes, type RuntimeMessage } from '@quorate/interface';
+import { consensusErrorCodes } from '@quorate/interface';
+import { type RuntimeMessage } from '@quorate/runtime';
 import { expect, test } from 'vitest';
 import { writeRuntimeHead, type RuntimeHead } from '../src/generated/runtime.ts';
 import { encodeWith } from '../src/protobuf-writer.ts';

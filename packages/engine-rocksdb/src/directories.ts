@@ -1,7 +1,7 @@
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import process from 'node:process';
-import { directorySyncFlags, heldFilePauseMs, lacksDirectorySync, mayBeHeld } from '@quorate/interface/internal';
+import { directorySyncFlags, heldFilePauseMs, lacksDirectorySync, mayBeHeld } from '@quorate/interface';
 
 /** RocksDB syncs its own directory, but not that directory's entry in its parent. */
 export function makeDurably(path: string): void {

@@ -1,6 +1,6 @@
 import { failure, lostData, lostDataAdvice } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
-import { isError } from '@quorate/interface/internal';
+import { isError } from '@quorate/runtime/internal';
 
 /** The binding gives most errors no code, so their text decides. Nothing that an operator can cure counts as damage. */
 const causes: readonly (readonly [pattern: RegExp, code: string, advice: string, exit: ExitCode])[] = [

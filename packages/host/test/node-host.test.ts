@@ -1,6 +1,5 @@
 import { pbkdf2 } from 'node:crypto';
 import { crc32, encodeText } from '@quorate/interface';
-import { type PoolProbe, poolProbeKey } from '@quorate/interface/internal';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { DeadlineHeap } from '../src/deadline-heap.ts';
 import type { Deadline } from '../src/deadline-heap.ts';
@@ -153,7 +152,7 @@ test('the probe of the thread pool waits behind earlier jobs', async () => {
   let finished = 0;
   for (let i = 0; i < 32; i++) pbkdf2('password', 'salt', 2000, 32, 'sha256', () => finished++);
   await new Promise<void>((resolve) => {
-    (nodeHost() as PoolProbe)[poolProbeKey]?.(resolve);
+    Reflect.get(nodeHost(), Symbol.for('quorate.probePool'))(resolve);
   });
   expect(finished).toBeGreaterThan(0);
 });

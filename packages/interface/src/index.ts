@@ -25,14 +25,12 @@ export { durableStateMachine } from './durable/durable-state-machine.ts';
 export { decodeText, encodeText } from './encoding/text.ts';
 export { ConsensusError } from './errors.ts';
 export type { ConsensusErrorCode, ExitCode, Failure, FailureReason, Outcome } from './errors.ts';
-export type { Consistency } from './network/runtime-messages.ts';
-export type { StateCheck, StateRepair } from './network/state-messages.ts';
-export type { ReadChoice, ReadLevel, ReadReport } from './reads.ts';
+export type { Consistency, ReadChoice, ReadLevel, ReadReport } from './reads.ts';
 export type { Config, Destination, MemberInfo } from './core/config.ts';
 export type { Epoch, EpochRun, Index, IndexRange, LinkId, MemberId, WriteNumber } from './identifiers.ts';
 
 // For implementers of cores, storages, transports, codecs and runtimes.
-export { argumentError, isBytes } from './validation/arguments.ts';
+export { argumentError, describeValue, isBytes } from './validation/arguments.ts';
 export { decodeConfig, encodeConfig, isChanged } from './core/config.ts';
 export type { Core, CoreAbilities, CoreInput, CoreKind, CoreLimits, CoreSetup, CoreStatus, ProposalRun } from './core/core.ts';
 export type { QuorumSizes } from './core/quorum-sizes.ts';
@@ -46,7 +44,7 @@ export { countWithin, lastOf, noops, packPayloads, payloadBytes, payloadOf, plac
 export type { EntryBatch, EntryKind, Payloads } from './core/entries.ts';
 export { consensusErrorCodes, failure, isFailure, lostData, lostDataAdvice } from './errors.ts';
 export type { DetectorStrategy, Expectation, FailureDetector, PeerStatus, StatusChange } from './failure-detector.ts';
-export { frameTypes, parseFrame } from './network/frame.ts';
+export { frameHead, frameTypes, parseFrame } from './network/frame.ts';
 export type { Frame, FrameType } from './network/frame.ts';
 export type { Disk, Host } from './host.ts';
 export type { ExpectedIdentity, Identity, ScrubEvent, Storage, StorageMark, StoredMember } from './storage/storage.ts';
@@ -59,42 +57,10 @@ export { emptyRecovered } from './storage/journal.ts';
 export type { Journal, JournalBatch, Recovered } from './storage/journal.ts';
 export { describeMachine, isSameMachine, machineMismatchText } from './storage/machine-name.ts';
 export type { MachineName } from './storage/machine-name.ts';
-export type {
-  ChangeRequest,
-  ChangeRefused,
-  Members,
-  MembershipMessage,
-  Presence,
-  Progress,
-  ProgressRequest,
-} from './network/membership-messages.ts';
 export type { MemberFeatures } from './network/member-features.ts';
 export { optionsError, resolveOptions } from './validation/options.ts';
 export type { OptionRule, OptionRules, OptionTable, OptionTest } from './validation/options.ts';
 export type { Incarnation, IncarnationHistory, IncarnationProgress } from './storage/incarnations.ts';
-export type {
-  ClientCommands,
-  ClientCredentials,
-  ClientLoggedIn,
-  ClientLogin,
-  ClientQueries,
-  ClientResults,
-  Forward,
-  ForwardRefused,
-  Hello,
-  KnownIncarnations,
-  IncarnationsAgreed,
-  MachineInfo,
-  RuntimeMessage,
-  SessionOpen,
-  SessionOpened,
-  SnapshotChunk,
-  SnapshotRead,
-  StateHash,
-  ClockReading,
-  HistoryReport,
-  PrepareFailed,
-} from './network/runtime-messages.ts';
 export type { SnapshotMeta, SnapshotStore, SnapshotWriter } from './storage/snapshot.ts';
 export type {
   Admission,
@@ -111,3 +77,14 @@ export type {
   TransportPeer,
 } from './network/transport.ts';
 export { compareEpochs, noEpoch, sameEpoch } from './identifiers.ts';
+
+// Helpers for storages and transports.
+export { checkpointPrefix, isCheckpointId, isOwnSnapshotId } from './durable/checkpoint-id.ts';
+export { getU32, putU32 } from './encoding/u32.ts';
+export { directorySyncFlags, lacksDirectorySync } from './storage/directory-sync.ts';
+export { firstScrubDelayMs } from './storage/first-scrub.ts';
+export { heldFileAdvice, heldFilePauseMs, HeldFileRetries, mayBeHeld } from './storage/held-files.ts';
+export { withoutPeers } from './storage/without-peers.ts';
+export { editDistance, nearest } from './validation/nearest.ts';
+export { checkOptionNames } from './validation/option-names.ts';
+export { checkBatch, checkChunk, checkChunks, checkSnapshotMeta } from './validation/writes.ts';

@@ -1,6 +1,11 @@
 import type { ReadMethod } from './core/effects.ts';
-import type { Consistency } from './network/runtime-messages.ts';
 import type { Index } from './identifiers.ts';
+
+/**
+ * The consistency of a read. A `linearizable` read sees every operation that completed before it began. A `local` read sees
+ * whatever the serving member has applied, which may be stale; etcd calls this serializable.
+ */
+export type Consistency = 'linearizable' | 'local';
 
 /**
  * The consistency level of a read: a {@link Consistency}, or `session`. A session read sees a state at least as new as any
@@ -31,17 +36,3 @@ export interface ReadReport {
   /** The applied index of the serving member. A session read that passes it as `after` sees at least what this read saw. */
   readonly index: Index;
 }
-
-/**
- * All values of `ReadReport.method`. A method's position in this list is its number on the wire, so new methods may only be
- * appended.
- */
-export const reportedMethods: readonly ReadReport['method'][] = [
-  'local',
-  'session',
-  'log',
-  'read-index',
-  'quorum',
-  'lease',
-  'sync',
-];

@@ -1,6 +1,7 @@
 import {
-  invariant,
   type Admission,
+  checkChunks,
+  invariant,
   type Lane,
   type LinkId,
   type LinkRemote,
@@ -8,7 +9,6 @@ import {
   type TransportHandlers,
   type TransportPeer,
 } from '@quorate/interface';
-import { checkChunks } from '@quorate/interface/internal';
 import type { Binding, ConnectionAcceptor, Wire } from './binding.ts';
 import { Connection, superseded, type ConnectionOwner } from './connection.ts';
 import { PeerDialler, type DiallerOwner } from './peer-dialler.ts';

@@ -1,5 +1,4 @@
-import { ConsensusError, type Transport, type TransportPeer } from '@quorate/interface';
-import { checkChunk } from '@quorate/interface/internal';
+import { checkChunk, ConsensusError, type Transport, type TransportPeer } from '@quorate/interface';
 import type { Binding, ConnectionAcceptor, Listener } from './binding.ts';
 import type { LinkOptions } from './link-options.ts';
 import { LinkTable } from './link-table.ts';

@@ -1,4 +1,4 @@
-import { reportedMethods } from '@quorate/interface/internal';
+import { reportedMethods } from '@quorate/runtime/internal';
 import { memberName, userTimeOf } from '@quorate/replica/internal';
 import type { Replica, ReplicaStatus } from '@quorate/replica';
 import { callSamples } from './call-samples.ts';

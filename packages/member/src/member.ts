@@ -1,5 +1,6 @@
+import { checkOptionNames } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
-import { checkOptionNames, scaledWaitMs } from '@quorate/interface/internal';
+import { callOptionNames, scaledWaitMs } from '@quorate/runtime/internal';
 import { memberCalls } from '@quorate/replica';
 import type { CallOptions, MemberCalls, Replica } from '@quorate/replica';
 import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
@@ -68,7 +69,8 @@ export function memberOf(
   const changeMembers: Replica['changeMembers'] = (request, deadline, done) =>
     replica.changeMembers(withPeerUrls(request, urlOf), deadline, done);
   const changeDeadlineMs = (options: CallOptions | undefined): number =>
-    host.monotonicMs() + (checkOptionNames('membership call', options)?.timeoutMs ?? scaledWaitMs(changeMs, electionTimeoutMs));
+    host.monotonicMs() +
+    (checkOptionNames('membership call', options, callOptionNames)?.timeoutMs ?? scaledWaitMs(changeMs, electionTimeoutMs));
   let closing: Promise<void> | undefined;
   const close = (timeoutMs = closeMs): Promise<void> =>
     new Promise((resolve, reject) => {

@@ -1,6 +1,6 @@
-import { argumentError, invariant } from '@quorate/interface';
-import { callOptionNames, checkCallOptions, checkOptionNames, describeValue, scaledWaitMs } from '@quorate/interface/internal';
+import { argumentError, checkOptionNames, describeValue, invariant } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
+import { callOptionNames, checkCallOptions, scaledWaitMs } from '@quorate/runtime/internal';
 import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions, MemberContact, PeerStatus, Replica, SnapshotInfo } from '@quorate/replica';
 import { orThrow } from './errors/failures.ts';
@@ -71,7 +71,7 @@ export function operatorCalls(
   const changeProtocol = hooks.changeProtocol?.bind(hooks);
   invariant(changeProtocol !== undefined, 'only the replicas of groups keep their protocol');
   const deadlineMs = (call: string, options: CallOptions | undefined, defaultMs: number): number =>
-    host.monotonicMs() + (checkOptionNames(call, options)?.timeoutMs ?? defaultMs);
+    host.monotonicMs() + (checkOptionNames(call, options, callOptionNames)?.timeoutMs ?? defaultMs);
   const metrics = createMetrics();
   metrics.collect(memberSamples(replica, host.wallMs() - host.monotonicMs()));
   return {
@@ -107,7 +107,7 @@ export async function imposeState({ hooks }: Replica, host: Host, options: CallO
   if (hooks.imposeState === undefined)
     throw argumentError('only a state that is compared can be imposed. Set its "compareStates" to true on all members.');
   checkCallOptions(options, 0);
-  const deadlineMs = host.monotonicMs() + (checkOptionNames('imposeState', options)?.timeoutMs ?? snapshotMs);
+  const deadlineMs = host.monotonicMs() + (checkOptionNames('imposeState', options, callOptionNames)?.timeoutMs ?? snapshotMs);
   const isCanceled = (): boolean => options?.signal?.aborted === true;
   await toPromise((done) => hooks.imposeState?.(isCanceled, deadlineMs, (error) => done(error, undefined)), true, options);
 }

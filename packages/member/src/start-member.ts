@@ -1,12 +1,12 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
 import { invariant, isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec, StateMachine, Transport } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { scaledWaitMs } from '@quorate/runtime/internal';
+import type { Audience } from '@quorate/runtime/internal';
 import { defaultReplicaLimits } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import { limitMemory } from '@quorate/replica/internal';
 import type { MemorySource, RepairCheck } from '@quorate/replica/internal';
-import type { Audience } from '@quorate/interface/internal';
 import type { MachineChecks } from './bootstrap/machine-checks.ts';
 import type { IdentityRequest } from './bootstrap/member-identity.ts';
 import { MemberStart } from './bootstrap/member-start.ts';

@@ -1,6 +1,6 @@
-import { ConsensusError } from '@quorate/interface';
+import { checkOptionNames, ConsensusError } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
-import { checkOptionNames, scaledWaitMs, textOf } from '@quorate/interface/internal';
+import { callOptionNames, scaledWaitMs, textOf } from '@quorate/runtime/internal';
 import { barrierRequest, toPromise } from '@quorate/replica/internal';
 import type { CallOptions, Replica } from '@quorate/replica';
 
@@ -17,7 +17,8 @@ export function whenReady(
 ): Promise<void> {
   const begin = (done: (error: ConsensusError | undefined, result: undefined) => void): void => {
     const deadlineMs =
-      host.monotonicMs() + (checkOptionNames('ready', options)?.timeoutMs ?? scaledWaitMs(readyMs, electionTimeoutMs));
+      host.monotonicMs() +
+      (checkOptionNames('ready', options, callOptionNames)?.timeoutMs ?? scaledWaitMs(readyMs, electionTimeoutMs));
     const answer = (error: ConsensusError | undefined): void => {
       if (error === undefined) return done(undefined, undefined);
       const nextMs = host.monotonicMs() + retryMs;

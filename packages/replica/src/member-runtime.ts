@@ -1,14 +1,13 @@
-import { argumentError, invariant } from '@quorate/interface';
+import { argumentError, checkOptionNames, describeValue, invariant } from '@quorate/interface';
+import type { Failure, MemberId } from '@quorate/interface';
 import {
+  callOptionNames,
   checkBytes,
   checkCallback,
   checkMilliseconds,
-  checkOptionNames,
-  describeValue,
   executeOptionNames,
   readOptionNames,
-} from '@quorate/interface/internal';
-import type { Failure, MemberId } from '@quorate/interface';
+} from '@quorate/runtime/internal';
 import { assemble, type MemberParts } from './assemble.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { envelopeKinds } from './apply/envelope.ts';
@@ -149,7 +148,7 @@ export class MemberRuntime<M> implements Replica {
   }
 
   /** Throws `E_USAGE` for an unknown option, so it must run before the call has any effect. */
-  private deadline(call: string, options: CallOptions | undefined, known?: readonly string[]): number {
+  private deadline(call: string, options: CallOptions | undefined, known = callOptionNames): number {
     checkOptionNames(call, options, known);
     return this.parts.member.now() + (options?.timeoutMs ?? this.parts.member.options.limits.requestTimeoutMs);
   }

@@ -1,6 +1,6 @@
 import { failure, lostData } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { splitCode } from '@quorate/runtime/internal';
 
 /** Thrown inside a turn to stop the member with a {@link Failure}. Only `Turn` catches it. */
 export class MemberStop extends Error {

@@ -10,8 +10,8 @@ import type {
   Outcome,
   RoleChange,
 } from '@quorate/interface';
-import { adviceFor } from '@quorate/interface/internal';
-import type { Advice } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/runtime/internal';
+import type { Advice } from '@quorate/runtime/internal';
 import { GuardedMachine } from './apply/guarded-machine.ts';
 import { DiskHealth, type DiskPeers } from './disk-health/disk-health.ts';
 import { newStanding, type Standing } from './divergence/standing.ts';

@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
-import { checkCallOptions } from '@quorate/interface/internal';
 import type { ReadChoice } from '@quorate/interface';
+import { checkCallOptions } from '@quorate/runtime/internal';
 import { whenAborted } from './abort-listeners.ts';
 import type { CancelSignal } from './abort-listeners.ts';
 

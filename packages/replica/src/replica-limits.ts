@@ -1,5 +1,5 @@
 import type { CoreLimits } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { scaledWaitMs } from '@quorate/runtime/internal';
 
 /**
  * The resource limits of a member. The defaults of most byte limits are derived from `commandBytes` and `core.windowBytes`, and

@@ -10,12 +10,12 @@ import type {
   MessageCodec,
   OptionRules,
   OptionTable,
-  RuntimeMessage,
   StateMachine,
   Storage,
   Transport,
 } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import type { RuntimeMessage } from '@quorate/runtime';
+import { scaledWaitMs } from '@quorate/runtime/internal';
 import type { ClientGuard } from './clients/client-guard.ts';
 import { machineProblems } from './apply/machine-problems.ts';
 import { announcedRules, preferenceProblems } from './membership/announced-options.ts';

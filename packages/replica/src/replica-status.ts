@@ -5,11 +5,11 @@ import type {
   Identity,
   Index,
   LinkKind,
-  MachineInfo,
   MemberId,
   ReadReport,
   RoleChange,
 } from '@quorate/interface';
+import type { MachineInfo } from '@quorate/runtime';
 import type { RepairStatus } from './membership/repair-handler.ts';
 
 /** The lifecycle state of a member. */

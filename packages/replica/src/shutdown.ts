@@ -1,5 +1,5 @@
 import type { Failure } from '@quorate/interface';
-import { advised, hasFixedLeader, scaledWaitMs } from '@quorate/interface/internal';
+import { advised, hasFixedLeader, scaledWaitMs } from '@quorate/runtime/internal';
 import type { AppliedState } from './apply/applied-state.ts';
 import type { NativeClientServer } from './clients/native-client-server.ts';
 import type { Uses } from './components.ts';

@@ -1,4 +1,4 @@
-import { failure, isFailure, lostData } from '@quorate/interface';
+import { failure, isCheckpointId, isFailure, lostData } from '@quorate/interface';
 import type {
   Core,
   CoreKind,
@@ -11,7 +11,7 @@ import type {
   TransportFailure,
   TransportHandlers,
 } from '@quorate/interface';
-import { isCheckpointId, textOf } from '@quorate/interface/internal';
+import { textOf } from '@quorate/runtime/internal';
 import type { AppliedState } from './apply/applied-state.ts';
 import type { Uses } from './components.ts';
 import type { Divergence } from './divergence/divergence.ts';

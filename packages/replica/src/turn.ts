@@ -1,6 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure, LinkId } from '@quorate/interface';
-import { advised } from '@quorate/interface/internal';
+import { advised } from '@quorate/runtime/internal';
 import type { Apply } from './apply/apply.ts';
 import type { Components } from './components.ts';
 import { ControlPlane } from './control-plane.ts';

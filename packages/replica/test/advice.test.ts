@@ -1,5 +1,6 @@
 import { consensusErrorCodes, encodeText } from '@quorate/interface';
-import type { ApplySink, Hello, TransportHandlers } from '@quorate/interface';
+import type { ApplySink, TransportHandlers } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { EnvelopeReader } from '../src/apply/envelope.ts';
 import { Cluster, kinds, type Answer, type Node } from './fixtures/cluster.ts';

@@ -40,7 +40,7 @@ export { httpProtocolCommand, protocolCommand, type AskForProtocol } from './cli
 export { bodyProgressBytes, timeOutStalledBodies } from './http/body-timeout.ts';
 export { writableFolderAdvice } from './offline/writable-folder.ts';
 export { createMetrics, gauge, isLoopback, isWildcard, prefixedGauge } from '@quorate/member/internal';
-export { nearest } from '@quorate/interface/internal';
+export { nearest } from '@quorate/interface';
 export { certificateUser } from '@quorate/transport-tcp';
 export { restoreService } from './backup/backup-commands.ts';
 export { encodeBackup, snapshotChunks } from './backup/backup-format.ts';

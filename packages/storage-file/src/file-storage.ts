@@ -1,23 +1,22 @@
-import { encodeText, invariant, isFailure } from '@quorate/interface';
+import { encodeText, invariant, isFailure, withoutPeers } from '@quorate/interface';
 import type {
   Config,
   Disk,
   ExpectedIdentity,
   Failure,
   Identity,
+  IncarnationHistory,
   Journal,
   MachineName,
   MemberId,
-  IncarnationHistory,
   QuorumSizes,
-  ScrubEvent,
   RepairRecord,
+  ScrubEvent,
   SnapshotStore,
   Storage,
   StorageMark,
   StoredMember,
 } from '@quorate/interface';
-import { withoutPeers } from '@quorate/interface/internal';
 import { FileJournal } from './journal/file-journal.ts';
 import { isReadable, malformed } from './format/check-records.ts';
 import type { JournalContext } from './journal/segment.ts';

@@ -1,16 +1,15 @@
-import { at, countWithin, invariant, payloadBytes, sliceEntries } from '@quorate/interface';
+import { at, checkBatch, countWithin, invariant, payloadBytes, sliceEntries } from '@quorate/interface';
 import type {
   EntryBatch,
   Failure,
   Host,
+  IncarnationProgress,
   IndexRange,
   Journal,
   JournalBatch,
-  IncarnationProgress,
   Recovered,
   WriteNumber,
 } from '@quorate/interface';
-import { checkBatch } from '@quorate/interface/internal';
 import { applyBatch } from './memory-medium.ts';
 import type { MemoryContent, ReplicaContent } from './memory-medium.ts';
 import { ownedEntries } from './payload-blocks.ts';

@@ -1,4 +1,4 @@
-import { failure, invariant } from '@quorate/interface';
+import { checkBatch, failure, invariant } from '@quorate/interface';
 import type {
   EntryBatch,
   Failure,
@@ -10,7 +10,6 @@ import type {
   Recovered,
   WriteNumber,
 } from '@quorate/interface';
-import { checkBatch } from '@quorate/interface/internal';
 import { readEntries, recoveredOf } from './memory-journal.ts';
 import type { MemorySync } from './memory-journal.ts';
 import { applyBatch } from './memory-medium.ts';

@@ -1,6 +1,5 @@
-import { invariant } from '@quorate/interface';
+import { checkChunk, invariant } from '@quorate/interface';
 import type { Failure, Journal, MemberId, ReplicaStorage, SharedStorage, StoredReplica } from '@quorate/interface';
-import { checkChunk } from '@quorate/interface/internal';
 import { emptyReplicaContent } from './memory-medium.ts';
 import type { MemoryContent, SharedContent } from './memory-medium.ts';
 import { DirectoryJournal, ReplicaJournal, SharedWriter } from './memory-shared-journal.ts';

@@ -1,6 +1,5 @@
-import { failure, invariant } from '@quorate/interface';
+import { checkChunk, checkSnapshotMeta, failure, invariant } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
-import { checkChunk, checkSnapshotMeta } from '@quorate/interface/internal';
 import type { ReplicaContent } from './memory-medium.ts';
 
 /** Creates a snapshot store over the content of a replica. */

@@ -1,22 +1,21 @@
-import { describeMachine, failure, invariant, isSameMachine, resolveOptions } from '@quorate/interface';
+import { describeMachine, failure, invariant, isSameMachine, resolveOptions, withoutPeers } from '@quorate/interface';
 import type {
   Config,
   ExpectedIdentity,
   Failure,
   Host,
   Identity,
+  IncarnationHistory,
   Journal,
   MachineName,
   MemberId,
   OptionTable,
-  IncarnationHistory,
   QuorumSizes,
   SnapshotStore,
   Storage,
   StorageMark,
   StoredMember,
 } from '@quorate/interface';
-import { withoutPeers } from '@quorate/interface/internal';
 import { createMemoryJournal } from './memory-journal.ts';
 import type { MemorySync } from './memory-journal.ts';
 import { memoryMedium } from './memory-medium.ts';

@@ -1,6 +1,8 @@
 import {
-  ConsensusError,
   type Admission,
+  checkChunk,
+  checkChunks,
+  ConsensusError,
   type Lane,
   type LinkId,
   type MemberId,
@@ -9,7 +11,6 @@ import {
   type TransportHandlers,
   type TransportPeer,
 } from '@quorate/interface';
-import { checkChunk, checkChunks } from '@quorate/interface/internal';
 import { MemoryLink, type Side } from './memory-link.ts';
 import type { Network } from './memory-network.ts';
 

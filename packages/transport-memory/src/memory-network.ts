@@ -1,6 +1,5 @@
-import { invariant, resolveOptions } from '@quorate/interface';
+import { checkOptionNames, invariant, resolveOptions } from '@quorate/interface';
 import type { Host, LinkId, OptionTable, Transport } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
 import { Endpoint } from './endpoint.ts';
 import type { MemoryLink } from './memory-link.ts';
 

@@ -1,7 +1,7 @@
 import { accessSync, constants, mkdtempSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { FlagValue } from '@quorate/server/service';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 import { writableFolderAdvice } from '@quorate/server/internal';
 import { measureCoarseTimers } from '../measure/calibrate/coarse-timers.ts';
 import { isVolatile, machineInfo } from '../measure/calibrate/machine-info.ts';

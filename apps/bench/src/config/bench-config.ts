@@ -1,5 +1,5 @@
 import type { StateMachine } from '@quorate/interface';
-import type { Random } from '@quorate/interface/internal';
+import type { Random } from '@quorate/runtime/internal';
 import type { StateDefinition } from '@quorate/member';
 import type { Parts } from '@quorate/server/service';
 import type { Scenario } from '@quorate/playground';

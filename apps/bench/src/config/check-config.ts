@@ -1,4 +1,4 @@
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { fieldProblems, isFunction, isOneOf, partsProblems, shown } from '@quorate/server/internal';
 import type { FieldRule as Rule } from '@quorate/server/internal';
 import { workloadNames } from '../measure/workload/workload.ts';

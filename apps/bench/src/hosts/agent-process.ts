@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Writable } from 'node:stream';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 import { machineInfo } from '../measure/calibrate/machine-info.ts';
 import { typicalSyncMs } from '../measure/calibrate/sync-times.ts';
 import { RequestChild } from '../measure/child/request-child.ts';

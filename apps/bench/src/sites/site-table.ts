@@ -1,4 +1,4 @@
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { parse } from 'csv-parse/sync';
 import { siteName, sitePosition } from './sites.ts';
 

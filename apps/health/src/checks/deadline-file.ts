@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { mayBeHeld } from '@quorate/interface/internal';
+import { mayBeHeld } from '@quorate/interface';
 import type { TtlDeadline, TtlDeadlines } from '../agent/catalog/ttl-deadlines.ts';
 import { decodeJson } from '../machine/json.ts';
 

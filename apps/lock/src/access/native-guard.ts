@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { ConsensusError } from '@quorate/interface';
-import type { ClientCredentials } from '@quorate/interface';
+import type { ClientCredentials } from '@quorate/runtime';
 import type { ClientAccess, ClientGuard, ClientPeer } from '@quorate/replica';
 import type { ServiceContext } from '@quorate/server/service';
 import type { Identity } from '../jute/records.ts';

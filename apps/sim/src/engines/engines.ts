@@ -1,5 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
-import type { Failure, MemberId, MessageCodec, RuntimeMessage, StateMachine, Storage } from '@quorate/interface';
+import type { Failure, MemberId, MessageCodec, StateMachine, Storage } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import type { Replica } from '@quorate/replica';
 import { drawKinds } from '@quorate/simulator/internal';
 import type { Assembly, EnginesPlan, Ledger, MemberRecord, SimMember, SimulationContext } from '@quorate/simulator';

@@ -1,6 +1,5 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import { frameTypes, parseFrame } from '@quorate/interface';
-import { frameHead } from '@quorate/interface/internal';
+import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { Lane, LinkId } from '@quorate/interface';
 import { baselinePlan } from './baseline-plan.ts';
 import { decorateSend } from './decorate.ts';

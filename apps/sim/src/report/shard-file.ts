@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { readJsonFile } from '@quorate/server/internal';
 import { parseShard } from '../campaign/shard.ts';
 import { noFaults } from '../campaign/totals.ts';

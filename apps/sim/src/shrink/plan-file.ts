@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { readJsonFile } from '@quorate/server/internal';
 import type { Plan } from '@quorate/simulator';
 import type { Config } from '../config.ts';

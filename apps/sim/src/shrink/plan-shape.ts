@@ -1,4 +1,4 @@
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { faultKinds } from '@quorate/simulator';
 import { referencePlan } from '@quorate/simulator/internal';
 import type { NodeAction, Plan } from '@quorate/simulator';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ConsensusError } from '@quorate/interface';
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import type { Scenario } from '@quorate/playground';
 import { createProtocol, importParts, PartError } from '@quorate/server/internal';
 import type { Parts } from '@quorate/server/service';

@@ -1,8 +1,8 @@
 import { dirname, resolve } from 'node:path';
 import { encodeText, isFailure } from '@quorate/interface';
+import { advised } from '@quorate/runtime/internal';
 import { deferSignals, openSalvage, readCommandFlags, withNewFile, withSpaceBackup } from '@quorate/server/internal';
 import { CommandError } from '@quorate/server/service';
-import { advised } from '@quorate/interface/internal';
 import { factsOf } from '../backup/examine-backup.ts';
 import { serviceName } from '../backup/service-name.ts';
 import { loadRocksdb } from '../storage/load-rocksdb.ts';

@@ -1,4 +1,4 @@
-import { textOf } from '@quorate/interface/internal';
+import { textOf } from '@quorate/runtime/internal';
 import { CommandError } from '@quorate/server/service';
 import type { RecordEngine } from '@quorate/shards';
 

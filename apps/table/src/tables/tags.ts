@@ -1,6 +1,6 @@
 import type { Placement } from '@quorate/groups';
-import { textOf } from '@quorate/interface/internal';
 import type { ConsensusError } from '@quorate/interface';
+import { textOf } from '@quorate/runtime/internal';
 import { ApiError, invalid, invalidParameter } from '../errors.ts';
 import type { Tag } from '../requests/table-requests.ts';
 import type { TableDefinition } from './definition.ts';

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { json } from 'node:stream/consumers';
-import { splitCode } from '@quorate/interface/internal';
+import { splitCode } from '@quorate/runtime/internal';
 import { keyAdvice } from './table-client.ts';
 import type { Request, TableClient } from './table-client.ts';
 

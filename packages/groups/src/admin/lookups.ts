@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode, MemberInfo } from '@quorate/interface';
-import { quorumSize } from '@quorate/interface/internal';
+import { quorumSize } from '@quorate/runtime/internal';
 import { Observations, placerNodes } from '../controller/observations.ts';
 import type { Report } from '../controller/reporter.ts';
 import { isPartitionName } from '../directory/partition-names.ts';

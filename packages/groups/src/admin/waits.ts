@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { ControlContext } from '../node/control-context.ts';
 
 /** Receives the error of a call, or undefined if it has succeeded. */

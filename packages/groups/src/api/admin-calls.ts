@@ -1,13 +1,6 @@
-import { argumentError, ConsensusError, resolveOptions } from '@quorate/interface';
-import {
-  callOptionNames,
-  checkCallOptions,
-  checkOptionNames,
-  describeValue,
-  nodesKeepProtocol,
-  scaledWaitMs,
-} from '@quorate/interface/internal';
+import { argumentError, checkOptionNames, ConsensusError, describeValue, resolveOptions } from '@quorate/interface';
 import type { OptionTest } from '@quorate/interface';
+import { callOptionNames, checkCallOptions, nodesKeepProtocol, scaledWaitMs } from '@quorate/runtime/internal';
 import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import type { ReplicaMove } from '../admin/group-admin.ts';
@@ -118,9 +111,9 @@ export function adminCalls(
       return handle;
     },
     dropGroup: async (name, options) =>
-      call(checkOptionNames('dropGroup', options), (until, done) => groups.drop(groupName(name), until, done)),
+      call(checkOptionNames('dropGroup', options, callOptionNames), (until, done) => groups.drop(groupName(name), until, done)),
     setPlacement: async (name, placement, options) =>
-      call(checkOptionNames('setPlacement', options), (until, done) => {
+      call(checkOptionNames('setPlacement', options, callOptionNames), (until, done) => {
         if (placement === undefined) throw argumentError('setPlacement needs a placement. Pass {} for the defaults.');
         groups.setPlacement(groupName(name), resolvePlacement(placement), until, done);
       }),
@@ -128,19 +121,19 @@ export function adminCalls(
       const table = { of: 'move', rules: { from: text, to: text }, defaults: {} };
       const begin = (until: Until, done: Finished): void =>
         groups.move(groupName(name), resolveOptions<ReplicaMove>(table, between), until, done);
-      return call(checkOptionNames('move', options), begin, Number.POSITIVE_INFINITY);
+      return call(checkOptionNames('move', options, callOptionNames), begin, Number.POSITIVE_INFINITY);
     },
     drain: async (node, options) =>
       call(
-        checkOptionNames('drain', options),
+        checkOptionNames('drain', options, callOptionNames),
         (until, done) => nodes.drain(nodeName(node), until, done),
         Number.POSITIVE_INFINITY,
       ),
     undrain: async (node, options) =>
-      call(checkOptionNames('undrain', options), (until, done) => nodes.undrain(nodeName(node), until, done)),
+      call(checkOptionNames('undrain', options, callOptionNames), (until, done) => nodes.undrain(nodeName(node), until, done)),
     changeProtocol: () => Promise.reject(new ConsensusError('E_USAGE', nodesKeepProtocol, 'not-applied')),
     addNode: async (node, options) =>
-      call(checkOptionNames('addNode', options), (until, done) => {
+      call(checkOptionNames('addNode', options, callOptionNames), (until, done) => {
         const table = { of: 'addNode', rules: { name: text, peerUrls: urls }, defaults: {} };
         const { name, peerUrls } = resolveOptions<typeof node>(table, node);
         nodes.add({ name, peerUrls: peerUrls.map(urlOf) }, until, done);
@@ -149,8 +142,8 @@ export function adminCalls(
       call(checkOptionNames('removeNode', options, [...callOptionNames, 'force']), (until, done) =>
         nodes.remove(nodeName(node), { ...until, force: options?.force === true }, done),
       ),
-    listNodes: async (options) => (await list(checkOptionNames('listNodes', options))).nodes(),
-    listGroups: async (options) => (await list(checkOptionNames('listGroups', options))).groups(),
+    listNodes: async (options) => (await list(checkOptionNames('listNodes', options, callOptionNames))).nodes(),
+    listGroups: async (options) => (await list(checkOptionNames('listGroups', options, callOptionNames))).groups(),
   };
 }
 

@@ -1,5 +1,4 @@
-import { argumentError, ConsensusError } from '@quorate/interface';
-import { describeValue } from '@quorate/interface/internal';
+import { argumentError, ConsensusError, describeValue } from '@quorate/interface';
 import { imposeState } from '@quorate/member/internal';
 import type { CallOptions, ReplicaStatus } from '@quorate/replica';
 import { groupNamed, refusal } from '../admin/lookups.ts';

@@ -1,14 +1,6 @@
-import { argumentError } from '@quorate/interface';
-import {
-  checkBytes,
-  checkCallOptions,
-  checkCommandId,
-  checkOptionNames,
-  describeValue,
-  executeOptionNames,
-  scaledWaitMs,
-} from '@quorate/interface/internal';
+import { argumentError, checkOptionNames, describeValue } from '@quorate/interface';
 import type { Consistency, StateMachine } from '@quorate/interface';
+import { checkBytes, checkCallOptions, checkCommandId, executeOptionNames, scaledWaitMs } from '@quorate/runtime/internal';
 import type {
   Execute,
   LeaderTask,

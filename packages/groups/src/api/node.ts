@@ -1,5 +1,5 @@
-import { argumentError } from '@quorate/interface';
-import { checkOptionNames, describeValue, scaledWaitMs } from '@quorate/interface/internal';
+import { argumentError, checkOptionNames, describeValue } from '@quorate/interface';
+import { scaledWaitMs } from '@quorate/runtime/internal';
 import type { Closable } from '@quorate/member';
 import { closable, closeTimeoutMs, errorOf, whenReady } from '@quorate/member/internal';
 import type { CallOptions, ReplicaStatus } from '@quorate/replica';

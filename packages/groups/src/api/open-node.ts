@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, MessageCodec } from '@quorate/interface';
+import type { Audience } from '@quorate/runtime/internal';
 import {
   codecOf,
   emitWarning,
@@ -13,7 +14,6 @@ import {
 } from '@quorate/member/internal';
 import type { Platform } from '@quorate/member/internal';
 import type { Replica } from '@quorate/replica';
-import type { Audience } from '@quorate/interface/internal';
 import { withinMemory } from '../limits/node-limits.ts';
 import type { NodeContext } from '../node/node-context.ts';
 import type { MachineFactory, NodeEvent } from '../node/runtime-options.ts';

@@ -1,6 +1,6 @@
 import { isFailure, resolveOptions } from '@quorate/interface';
-import { checkCallOptions, checkConsistency } from '@quorate/interface/internal';
 import type { Consistency, StateMachine } from '@quorate/interface';
+import { checkCallOptions, checkConsistency } from '@quorate/runtime/internal';
 import { errorOf } from '@quorate/member/internal';
 import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';

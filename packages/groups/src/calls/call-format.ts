@@ -1,6 +1,6 @@
 import { decodeText, encodeText } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
-import { isCommandId } from '@quorate/interface/internal';
+import { isCommandId } from '@quorate/runtime/internal';
 import type { GroupId, NodeId } from '../identifiers.ts';
 
 // A forwarded call is its operation (u8), the group's id (u48), the time left in milliseconds (u48) and the command or query. A

@@ -1,6 +1,6 @@
 import { ConsensusError, consensusErrorCodes, decodeText, encodeText } from '@quorate/interface';
 import type { ConsensusErrorCode, Host, Lane } from '@quorate/interface';
-import { causeLine, receivedError, splitCode } from '@quorate/interface/internal';
+import { causeLine, receivedError, splitCode } from '@quorate/runtime/internal';
 import type { NodeId } from '../identifiers.ts';
 import { channels, describeSaturation } from '../network/node-network.ts';
 import type { Channel, NodeNetwork } from '../network/node-network.ts';

@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { ConsensusErrorCode, Consistency, StateMachine } from '@quorate/interface';
-import { scaledWaitMs, textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/runtime/internal';
 import type { Done, ExecuteOptions } from '@quorate/replica';
 import type { GroupRecord } from '../directory/records.ts';
 import type { GroupId, NodeId } from '../identifiers.ts';

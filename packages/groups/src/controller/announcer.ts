@@ -1,4 +1,4 @@
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import { isPartitionMachineKey } from '../directory/partition-names.ts';
 import { propose } from '../directory/propose.ts';
 import type { ControlContext } from '../node/control-context.ts';

@@ -1,4 +1,4 @@
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { GroupId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';

@@ -1,5 +1,5 @@
 import type { Config, ConsensusError } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { Replica } from '@quorate/replica';
 import type { Command } from '../directory/commands.ts';
 import { catchUp, propose } from '../directory/propose.ts';

@@ -1,5 +1,5 @@
 import type { Config, MemberId } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import { type InheritedSilences, minSharedSilenceMs, successorOf } from '@quorate/replica/internal';
 import type { Command } from '../directory/commands.ts';
 import { proposeAll } from '../directory/propose.ts';

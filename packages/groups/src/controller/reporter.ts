@@ -1,6 +1,6 @@
 import { sameEpoch } from '@quorate/interface';
 import type { Epoch, MemberId } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { NodeId } from '../identifiers.ts';
 import type { ControlContext } from '../node/control-context.ts';
 import type { HostedReplica } from '../replicas/hosted-replica.ts';

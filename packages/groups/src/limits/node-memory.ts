@@ -1,5 +1,5 @@
 import type { Host, MemoryUse } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { Replica } from '@quorate/replica';
 import { addUse, lowerUse, MemoryBudget, memoryGateOf, noMemory, usedShare } from '@quorate/replica/internal';
 import type { MemoryLevel, MemorySource } from '@quorate/replica/internal';

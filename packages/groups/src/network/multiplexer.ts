@@ -1,5 +1,5 @@
 import type { Host, Lane, LinkId, LinkProgress, MemberId, SharedStorage, Transport } from '@quorate/interface';
-import { PacedTransport, saturationText } from '@quorate/interface/internal';
+import { PacedTransport, saturationText } from '@quorate/runtime/internal';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import type { NodeId } from '../identifiers.ts';
 import { DirectoryTransport } from './directory-transport.ts';

@@ -1,5 +1,5 @@
 import type { Lane, LinkId, LinkProgress, Transport } from '@quorate/interface';
-import type { PacedTransport } from '@quorate/interface/internal';
+import type { PacedTransport } from '@quorate/runtime/internal';
 import type { NodeId } from '../identifiers.ts';
 import { packetBytes, SendQueues, unsentBytes } from './send-queues.ts';
 import type { Stream } from './send-queues.ts';

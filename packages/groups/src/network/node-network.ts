@@ -1,5 +1,5 @@
 import type { Lane, MemberId, Transport } from '@quorate/interface';
-import { saturationText } from '@quorate/interface/internal';
+import { saturationText } from '@quorate/runtime/internal';
 import type { Replica, ReplicaEvent } from '@quorate/replica';
 import type { NodeId } from '../identifiers.ts';
 

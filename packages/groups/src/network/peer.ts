@@ -1,5 +1,5 @@
 import type { LinkId, MemberId } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { splitCode } from '@quorate/runtime/internal';
 import type { NodeConnection } from './node-connection.ts';
 import type { RemoteNode } from './remote-node.ts';
 import { VirtualLink } from './virtual-link.ts';

@@ -8,7 +8,7 @@ import type {
   TransportHandlers,
   TransportPeer,
 } from '@quorate/interface';
-import type { PacedTransport } from '@quorate/interface/internal';
+import type { PacedTransport } from '@quorate/runtime/internal';
 import { parseReplicaUrl } from '../identifiers.ts';
 import type { NodeId } from '../identifiers.ts';
 import type { NodeConnection } from './node-connection.ts';

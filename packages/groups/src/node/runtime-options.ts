@@ -1,7 +1,7 @@
 import type { CoreKind, Host, MessageCodec, SharedStorage, StateMachine, Transport } from '@quorate/interface';
+import type { Audience } from '@quorate/runtime/internal';
 import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
 import type { MemorySource } from '@quorate/replica/internal';
-import type { Audience } from '@quorate/interface/internal';
 import type { NodeLimits } from '../limits/node-limits.ts';
 import type { Locality } from '../placement/placement.ts';
 import type { ReplicaDescription } from '../replicas/replica-description.ts';

@@ -1,4 +1,4 @@
-import { majority } from '@quorate/interface/internal';
+import { majority } from '@quorate/runtime/internal';
 import { describeMachine, optionOf } from '../directory/partition-names.ts';
 import type { FailureDomain, Locality, Placement } from './placement.ts';
 import { programTerms } from '../node/node-terms.ts';

@@ -13,7 +13,7 @@ import type {
   MemberId,
   Send,
 } from '@quorate/interface';
-import { hasQuorum } from '@quorate/interface/internal';
+import { hasQuorum } from '@quorate/runtime/internal';
 import { CoreClock } from './core-clock.ts';
 import type { IdleTime } from './idle-time.ts';
 import { QuiesceSignal } from './signals.ts';

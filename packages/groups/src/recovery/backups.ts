@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
-import { scaledWaitMs, textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/runtime/internal';
 import type { CapturedState } from '@quorate/replica';
 import { takeChunk } from '@quorate/replica/internal';
 import { plainGroupNamed, refusal } from '../admin/lookups.ts';

@@ -1,5 +1,5 @@
 import type { ConsensusError } from '@quorate/interface';
-import { TransferSize } from '@quorate/interface/internal';
+import { TransferSize } from '@quorate/runtime/internal';
 import type { HostingContext } from '../node/hosting-context.ts';
 
 /** Receives an error, a chunk, or neither at the end. */

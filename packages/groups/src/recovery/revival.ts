@@ -1,6 +1,6 @@
 import { ConsensusError, isFailure } from '@quorate/interface';
 import type { Config, EntryBatch, MemberId } from '@quorate/interface';
-import { quorumSize } from '@quorate/interface/internal';
+import { quorumSize } from '@quorate/runtime/internal';
 import type { CapturedState, CaptureDone } from '@quorate/replica';
 import { plainGroupNamed, refusal } from '../admin/lookups.ts';
 import type { Until } from '../admin/waits.ts';

@@ -1,6 +1,6 @@
 import { at, failure, invariant } from '@quorate/interface';
 import type { ConsensusError, CoreKind, Failure, Recovery } from '@quorate/interface';
-import { Alarm, textOf } from '@quorate/interface/internal';
+import { Alarm, textOf } from '@quorate/runtime/internal';
 import { seedStorage } from '@quorate/replica';
 import type { InitialState } from '@quorate/replica';
 import { members, refusal } from '../admin/lookups.ts';

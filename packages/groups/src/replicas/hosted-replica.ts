@@ -1,7 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { ConsensusError, Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
-import { advised, splitCode } from '@quorate/interface/internal';
+import { advised, splitCode } from '@quorate/runtime/internal';
 import { callEngine, warnOfHang } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';

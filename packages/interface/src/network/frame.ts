@@ -1,8 +1,9 @@
 import { invariant } from '../validation/invariant.ts';
+import { getU32, putU32 } from '../encoding/u32.ts';
 
 /**
- * The types of frames. A `core` frame carries a message of the consensus protocol, and a `runtime` frame carries a {@link
- * RuntimeMessage}.
+ * The types of frames. A `core` frame carries a message of the consensus protocol, and a `runtime` frame carries a
+ * `RuntimeMessage` of `@quorate/runtime`.
  */
 export const frameTypes = { core: 1, runtime: 2 } as const;
 
@@ -51,18 +52,4 @@ export function parseFrame(frame: Uint8Array): Frame | undefined {
     head: frame.subarray(headerBytes, end),
     rest: end === frame.length ? noBytes : frame.subarray(end),
   };
-}
-
-// These helpers avoid DataView, which needs the array's `buffer`. For a small array that forces V8 to move the bytes off its
-// heap, which makes building and parsing a header several times slower.
-export function putU32(bytes: Uint8Array, at: number, value: number): void {
-  bytes[at] = value & 0xff;
-  bytes[at + 1] = (value >>> 8) & 0xff;
-  bytes[at + 2] = (value >>> 16) & 0xff;
-  bytes[at + 3] = value >>> 24;
-}
-
-export function getU32(bytes: Uint8Array, at: number): number {
-  const low = (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16);
-  return (low | ((bytes[at + 3] ?? 0) << 24)) >>> 0;
 }

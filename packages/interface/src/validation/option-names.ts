@@ -1,18 +1,11 @@
 import { argumentError } from './arguments.ts';
 import { nearest } from './nearest.ts';
 
-/** The options of every call that waits for the cluster. */
-export const callOptionNames: readonly string[] = ['timeoutMs', 'signal'];
-/** The options of a command. */
-export const executeOptionNames: readonly string[] = [...callOptionNames, 'id'];
-/** The options of a member's reads. */
-export const readOptionNames: readonly string[] = [...callOptionNames, 'consistency', 'after', 'onServed'];
-
 /**
  * Returns `options`, or throws a `TypeError` (`E_USAGE`) if one of them is not `known`. An option that is `undefined` counts as absent.
  * `of` names the call or the definition. It allocates nothing, so every command can afford it.
  */
-export function checkOptionNames<Options>(of: string, options: Options, known: readonly string[] = callOptionNames): Options {
+export function checkOptionNames<Options>(of: string, options: Options, known: readonly string[]): Options {
   if (typeof options !== 'object' || options === null) return options;
   for (const name in options) {
     if (known.includes(name) || options[name] === undefined) continue;
@@ -21,15 +14,6 @@ export function checkOptionNames<Options>(of: string, options: Options, known: r
       throw argumentError(`invalid ${of} options: unknown option ${describeUnknown(name, known)}.`);
   }
   return options;
-}
-
-/**
- * Checks the options of a method that programs also pass as a listener or a route's handler. There it gets an event, a request or an
- * application instead, which a prototype or a method gives away.
- */
-export function checkListenerOptionNames(of: string, given: unknown, known: readonly string[]): void {
-  if (typeof given !== 'object' || given === null || Object.getPrototypeOf(given) !== Object.prototype) return;
-  if (Object.values(given).every((value) => typeof value !== 'function')) checkOptionNames(of, given, known);
 }
 
 /** Returns the name of an unknown option, followed by the known ones and by the one that was probably meant. */

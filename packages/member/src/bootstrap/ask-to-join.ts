@@ -1,16 +1,8 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, parseFrame } from '@quorate/interface';
-import type {
-  Failure,
-  Hello,
-  Host,
-  MemberId,
-  StateMachine,
-  Transport,
-  TransportFailure,
-  TransportHandlers,
-} from '@quorate/interface';
-import { scaledWaitMs, splitCode } from '@quorate/interface/internal';
+import type { Failure, Host, MemberId, StateMachine, Transport, TransportFailure, TransportHandlers } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
+import { scaledWaitMs, splitCode } from '@quorate/runtime/internal';
 import { announces, joinFeatures, oldReleaseRefusal, readRefusal, withFeatures } from '@quorate/replica/internal';
 import type { KnownCluster } from '../repair/known-cluster.ts';
 import { anonymousHello, canFollow, withHistory } from './join-cluster.ts';

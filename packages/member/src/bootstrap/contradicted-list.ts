@@ -1,5 +1,5 @@
 import type { Config } from '@quorate/interface';
-import { adviceFor } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/runtime/internal';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Config, CoreKind, Failure, StateMachine } from '@quorate/interface';
+import { adviceFor, withAdvice } from '@quorate/runtime/internal';
+import type { Advice } from '@quorate/runtime/internal';
 import type { ReplicaOptions } from '@quorate/replica';
 import { forceAfterCheck } from '@quorate/replica/internal';
 import type { ForceCheck } from '@quorate/replica/internal';
-import { adviceFor, withAdvice } from '@quorate/interface/internal';
-import type { Advice } from '@quorate/interface/internal';
 import { newDiskId, randomHex } from './member-ids.ts';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 import { readStored, setMark, unsupported, withOpenStorage } from './stored-member.ts';

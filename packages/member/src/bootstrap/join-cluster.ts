@@ -1,7 +1,8 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { decodeConfig, failure, isFailure, parseFrame } from '@quorate/interface';
-import type { Failure, Hello, LinkId, MemberId, Transport, TransportHandlers } from '@quorate/interface';
-import { adviceFor, scaledWaitMs, splitCode } from '@quorate/interface/internal';
+import type { Failure, LinkId, MemberId, Transport, TransportHandlers } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
+import { adviceFor, scaledWaitMs, splitCode } from '@quorate/runtime/internal';
 import { isHistoryId } from '@quorate/replica/internal';
 import type { MemberIdentity, IdentityRequest } from './member-identity.ts';
 

@@ -1,7 +1,7 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, Host, Storage, StoredMember, Transport } from '@quorate/interface';
+import type { Audience } from '@quorate/runtime/internal';
 import type { ReplicaOptions } from '@quorate/replica';
-import type { Audience } from '@quorate/interface/internal';
 import { clusterIdOf, genesisOf, memberId } from './member-ids.ts';
 import type { ClusterMember } from './member-ids.ts';
 import { askToJoin } from './ask-to-join.ts';

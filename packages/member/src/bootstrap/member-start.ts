@@ -1,6 +1,6 @@
 import { isFailure, lostData } from '@quorate/interface';
 import type { CoreKind, Failure, StateMachine } from '@quorate/interface';
-import { defaultElectionTimeoutMs } from '@quorate/interface/internal';
+import { defaultElectionTimeoutMs } from '@quorate/runtime/internal';
 import type { Replica } from '@quorate/replica';
 import { SelfRepair } from '../repair/self-repair.ts';
 import type { RepairSetup } from '../repair/self-repair.ts';

@@ -1,6 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Config, Failure } from '@quorate/interface';
-import { adviceFor } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/runtime/internal';
 import type { IdentityRequest } from './member-identity.ts';
 import { readStored } from './stored-member.ts';
 

@@ -1,6 +1,6 @@
-import { argumentError, ConsensusError } from '@quorate/interface';
-import { checkCallOptions, checkOptionNames } from '@quorate/interface/internal';
+import { argumentError, checkOptionNames, ConsensusError } from '@quorate/interface';
 import type { Index, ReadChoice } from '@quorate/interface';
+import { checkCallOptions } from '@quorate/runtime/internal';
 import type { CancelSignal } from '@quorate/replica';
 
 /** The options of `watch`, `events` and `whileLeader`. */

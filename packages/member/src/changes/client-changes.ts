@@ -1,7 +1,7 @@
 import type { Client, ReadOptions } from '@quorate/client';
 import { ConsensusError, crc32, decodeText } from '@quorate/interface';
 import type { ReadLevel } from '@quorate/interface';
-import { TransferSize } from '@quorate/interface/internal';
+import { TransferSize } from '@quorate/runtime/internal';
 import { decodeResult } from '../queries/query-messages.ts';
 import type { WatchOptions } from '../queries/query-types.ts';
 import { wholeState } from '../state/plain-machine.ts';

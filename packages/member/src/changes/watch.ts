@@ -1,5 +1,5 @@
-import { checkReadLevel } from '@quorate/interface/internal';
 import type { ReadLevel } from '@quorate/interface';
+import { checkReadLevel } from '@quorate/runtime/internal';
 import type { WatchOptions } from '../queries/query-types.ts';
 import { answerText } from '../state/plain-machine.ts';
 import { readOnly } from '../state/read-only.ts';

@@ -1,6 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { isPromise } from '@quorate/interface/internal';
+import { isPromise } from '@quorate/runtime/internal';
 
 /** Makes one call of a `DurableState` that no replica is using. What the call throws or rejects with becomes its result. */
 export function callEngine<T>(run: (done: (result: T) => void) => unknown, done: (result: T | Failure) => void): void {

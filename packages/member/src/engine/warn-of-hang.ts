@@ -1,5 +1,5 @@
 import type { Host } from '@quorate/interface';
-import { defaultElectionTimeoutMs } from '@quorate/interface/internal';
+import { defaultElectionTimeoutMs } from '@quorate/runtime/internal';
 
 /** Whom to tell that a call hangs, in an engine that no replica is watching. */
 export interface HangWarning {

@@ -1,7 +1,7 @@
 import { isFailure } from '@quorate/interface';
 import type { Failure, Host } from '@quorate/interface';
-import { advised } from '@quorate/interface/internal';
-import type { Audience } from '@quorate/interface/internal';
+import { advised } from '@quorate/runtime/internal';
+import type { Audience } from '@quorate/runtime/internal';
 import { emitWarning } from './emit-warning.ts';
 
 /** Returns a result, or throws it if it is a failure. */

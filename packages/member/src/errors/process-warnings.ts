@@ -1,5 +1,5 @@
 import type { Host } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { splitCode } from '@quorate/runtime/internal';
 import type { ReplicaEvent } from '@quorate/replica';
 import { emitWarning } from './emit-warning.ts';
 

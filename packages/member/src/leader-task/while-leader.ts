@@ -1,5 +1,5 @@
-import { checkCallback } from '@quorate/interface/internal';
 import type { ConsensusError } from '@quorate/interface';
+import { checkCallback } from '@quorate/runtime/internal';
 import { toPromise } from '@quorate/replica/internal';
 import type { ExecuteOptions, ReplicaHooks } from '@quorate/replica';
 import { stopperOf } from '../changes/change-stream.ts';

@@ -1,4 +1,4 @@
-import { checkCallOptions, checkListenerOptionNames } from '@quorate/interface/internal';
+import { checkCallOptions, checkListenerOptionNames } from '@quorate/runtime/internal';
 
 /** Returns the option `timeoutMs` of `close`. A program may pass `close` itself as a listener, which then gets any argument. */
 export function closeTimeoutMs(options: unknown): number | undefined {

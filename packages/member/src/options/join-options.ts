@@ -1,6 +1,6 @@
 import { ConsensusError } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
-import { scaledWaitMs, textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/runtime/internal';
 import type { ReplicaOptions } from '@quorate/replica';
 import type { JoinSettings } from '../bootstrap/ask-to-join.ts';
 import type { ClusterMember } from '../bootstrap/member-ids.ts';

@@ -1,5 +1,4 @@
-import { at, ConsensusError } from '@quorate/interface';
-import { describeValue } from '@quorate/interface/internal';
+import { at, ConsensusError, describeValue } from '@quorate/interface';
 import type { Transport } from '@quorate/interface';
 import type { ClusterMember } from '../bootstrap/member-ids.ts';
 import { isLoopback, parseMemberUrl, peerSchemes } from './member-url.ts';

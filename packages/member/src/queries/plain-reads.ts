@@ -1,5 +1,5 @@
 import { decodeText } from '@quorate/interface';
-import { fieldsOf, isPromise } from '@quorate/interface/internal';
+import { fieldsOf, isPromise } from '@quorate/runtime/internal';
 import type { Patches } from '@quorate/replica/internal';
 import type { Timed } from '../state/deploys/plain-deploys.ts';
 import { directStore } from '../state/mutations/patches/store.ts';

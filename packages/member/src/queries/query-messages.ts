@@ -1,5 +1,5 @@
-import { argumentError, ConsensusError, decodeText, encodeText } from '@quorate/interface';
-import { describeValue, type Thrown, withCause } from '@quorate/interface/internal';
+import { argumentError, ConsensusError, decodeText, describeValue, encodeText } from '@quorate/interface';
+import { type Thrown, withCause } from '@quorate/runtime/internal';
 import { plainProblem } from '../state/plain-data.ts';
 
 // A query travels as its JSON, so that a `clientGuard` reads it as it reads a command.

@@ -1,5 +1,5 @@
 import type { ReadOptions } from '@quorate/client';
-import { checkCallOptions } from '@quorate/interface/internal';
+import { checkCallOptions } from '@quorate/runtime/internal';
 
 type Fetch = (options: ReadOptions | undefined) => Promise<Uint8Array>;
 

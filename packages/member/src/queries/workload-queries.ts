@@ -1,5 +1,4 @@
-import { argumentError } from '@quorate/interface';
-import { describeValue } from '@quorate/interface/internal';
+import { argumentError, describeValue } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
 import { languageErrors } from '../state/mutations/run-mutation.ts';
 import { decodeResult, encodeQuery } from './query-messages.ts';

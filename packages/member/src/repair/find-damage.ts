@@ -1,8 +1,7 @@
-import { isFailure, lostData } from '@quorate/interface';
+import { isCheckpointId, isFailure, lostData } from '@quorate/interface';
 import type { ExpectedIdentity, Failure, Identity, Recovered, SnapshotMeta, StateMachine, Storage } from '@quorate/interface';
-import { isCheckpointId } from '@quorate/interface/internal';
+import type { Audience } from '@quorate/runtime/internal';
 import { engineKey, engineStart, readOnlyIdentity, takeInventory } from '@quorate/replica/internal';
-import type { Audience } from '@quorate/interface/internal';
 import { withOpenStorage } from '../bootstrap/stored-member.ts';
 import { engineResult } from '../engine/engine-result.ts';
 import { readingContext } from '../engine/reading-context.ts';

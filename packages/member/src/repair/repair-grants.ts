@@ -1,9 +1,10 @@
-import type { Config, Hello, Host, MemberId, MemberInfo } from '@quorate/interface';
+import type { Config, Host, MemberId, MemberInfo } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
+import { adviceFor } from '@quorate/runtime/internal';
+import type { Audience } from '@quorate/runtime/internal';
 import type { MemberRequest } from '@quorate/replica';
 import { targetRoleOf } from '@quorate/replica/internal';
 import type { Contacts, Refusal, RepairCheck, RepairHandler } from '@quorate/replica/internal';
-import { adviceFor } from '@quorate/interface/internal';
-import type { Audience } from '@quorate/interface/internal';
 import { isRepairable } from './repair-options.ts';
 import type { SelfRepairOptions } from './repair-options.ts';
 

@@ -1,7 +1,7 @@
 import { failure } from '@quorate/interface';
 import type { Failure, OptionRule } from '@quorate/interface';
-import { adviceFor, advised } from '@quorate/interface/internal';
-import type { Audience } from '@quorate/interface/internal';
+import { adviceFor, advised } from '@quorate/runtime/internal';
+import type { Audience } from '@quorate/runtime/internal';
 
 /** The details of the option `selfRepair`. */
 export interface SelfRepairOptions {

@@ -1,6 +1,6 @@
 import { failure, isFailure } from '@quorate/interface';
 import type { Failure, RepairRecord, Storage } from '@quorate/interface';
-import { adviceFor } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/runtime/internal';
 import type { AssignedIdentity } from '../bootstrap/join-cluster.ts';
 import type { IdentityRequest } from '../bootstrap/member-identity.ts';
 

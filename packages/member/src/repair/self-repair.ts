@@ -1,6 +1,6 @@
 import { failure, invariant, isFailure, lostData } from '@quorate/interface';
-import { adviceFor, factOf } from '@quorate/interface/internal';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
+import { adviceFor, factOf } from '@quorate/runtime/internal';
 import { engineKey } from '@quorate/replica/internal';
 import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
 import { pause, withAsker } from '../bootstrap/ask-to-join.ts';

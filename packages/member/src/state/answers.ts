@@ -1,5 +1,5 @@
 import { ConsensusError, decodeText, encodeText } from '@quorate/interface';
-import { type Thrown, withCause } from '@quorate/interface/internal';
+import { type Thrown, withCause } from '@quorate/runtime/internal';
 import type { Refusal } from './mutations/refusals.ts';
 import { plainProblem } from './plain-data.ts';
 import { advice, textOf } from './plain-values.ts';

@@ -1,6 +1,5 @@
-import { argumentError } from '@quorate/interface';
+import { argumentError, checkOptionNames } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
 import { typeOf, unknownType, withCommandTypes } from './deploys/command-checks.ts';
 import { unstatedVersions } from './shape/unstated-versions.ts';
 import type { Output, StateDefinition } from './state-definition.ts';

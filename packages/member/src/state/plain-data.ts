@@ -1,4 +1,4 @@
-import { describeValue } from '@quorate/interface/internal';
+import { describeValue } from '@quorate/interface';
 import { ObjectSet } from './object-set.ts';
 
 /**

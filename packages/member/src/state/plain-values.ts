@@ -1,5 +1,5 @@
-import { argumentError } from '@quorate/interface';
-import { describeValue, isError } from '@quorate/interface/internal';
+import { argumentError, describeValue } from '@quorate/interface';
+import { isError } from '@quorate/runtime/internal';
 import { type PlainKind, plainProblem } from './plain-data.ts';
 
 export function jsonOf(value: unknown, kind: PlainKind): string {

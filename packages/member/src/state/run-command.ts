@@ -1,6 +1,6 @@
 import { argumentError, decodeText } from '@quorate/interface';
 import type { ApplySink, StateMachine } from '@quorate/interface';
-import { fieldsOf, isPromise } from '@quorate/interface/internal';
+import { fieldsOf, isPromise } from '@quorate/runtime/internal';
 import { type Answer, answerOf, encodeAnswer } from './answers.ts';
 import type { PlainDeploys } from './deploys/plain-deploys.ts';
 import type { EarlyChecks } from './early-checks.ts';

@@ -1,5 +1,5 @@
-import { checkCallback, checkCallOptions } from '@quorate/interface/internal';
 import type { ReadReport, Stamp } from '@quorate/interface';
+import { checkCallback, checkCallOptions } from '@quorate/runtime/internal';
 import type { ExecuteOptions, GapListener, MemberCalls, ReadOptions } from '@quorate/replica';
 import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
 import type { Observers } from '../changes/observe-replica.ts';

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { adviceFor } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/runtime/internal';
 
 const packages = new URL('../../../', import.meta.url);
 // Node's own flags apply to a program that embeds a member too.

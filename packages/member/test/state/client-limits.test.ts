@@ -1,6 +1,6 @@
 // A limit that a client's call meets ends that call, and no other.
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import type { Hello } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import { describe, expect, test } from 'vitest';
 import { defineState } from '../../src/index.ts';
 import { Cluster } from '../fixtures/cluster.ts';

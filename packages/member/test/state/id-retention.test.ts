@@ -1,5 +1,5 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import type { Hello } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import { raft } from '@quorate/raft';
 import { describe, expect, test } from 'vitest';
 import { defineState } from '../../src/index.ts';

@@ -1,5 +1,5 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
-import type { Hello } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import { describe, expect, test } from 'vitest';
 import { Cluster, protocols } from '../fixtures/cluster.ts';
 

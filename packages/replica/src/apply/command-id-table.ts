@@ -11,7 +11,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { at, decodeText, encodeText, invariant } from '@quorate/interface';
-import { maxIdBytes } from '@quorate/interface/internal';
+import { maxIdBytes } from '@quorate/runtime/internal';
 import type { CommandId } from './envelope.ts';
 import { digestBytes, IdSegment, recordBytes } from './id-segment.ts';
 

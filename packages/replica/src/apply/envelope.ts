@@ -1,5 +1,5 @@
 import { decodeText, encodeText } from '@quorate/interface';
-import { maxIdBytes } from '@quorate/interface/internal';
+import { maxIdBytes } from '@quorate/runtime/internal';
 
 /**
  * The kinds of envelope. The replica wraps each command in an envelope, which the core treats as opaque bytes. Fields are

@@ -1,5 +1,4 @@
-import { failure, InvariantViolation, isBytes } from '@quorate/interface';
-import { describeValue, fieldsOf, isPromise, splitCode, withCause } from '@quorate/interface/internal';
+import { describeValue, failure, InvariantViolation, isBytes } from '@quorate/interface';
 import type {
   AnswerReader,
   ApplySink,
@@ -13,6 +12,7 @@ import type {
   StateMachine,
   Tenure,
 } from '@quorate/interface';
+import { fieldsOf, isPromise, splitCode, withCause } from '@quorate/runtime/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 

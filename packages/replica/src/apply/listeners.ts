@@ -1,5 +1,5 @@
-import { checkCallback } from '@quorate/interface/internal';
 import type { ConsensusError, Index, Stamp } from '@quorate/interface';
+import { checkCallback } from '@quorate/runtime/internal';
 import type { ReplicaContext } from '../replica-context.ts';
 import type { EventListener, GapListener } from '../replica.ts';
 

@@ -1,6 +1,6 @@
-import { argumentError, isBytes } from '@quorate/interface';
-import { checkCallback, describeValue } from '@quorate/interface/internal';
+import { argumentError, describeValue, isBytes } from '@quorate/interface';
 import type { ApplySink } from '@quorate/interface';
+import { checkCallback } from '@quorate/runtime/internal';
 
 /** Collects the reply and events of the command that is being applied. One instance is reused for all commands. */
 export class ReplyCollector implements ApplySink {

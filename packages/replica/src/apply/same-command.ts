@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { crc32, decodeText, encodeText } from '@quorate/interface';
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { applicationOf } from '../deploys/application.ts';
 
 /** The search for the order of a command's keys ends at the orders of six keys, and leaves out large commands. */

@@ -1,4 +1,5 @@
-import type { MemberId, StateHash } from '@quorate/interface';
+import type { MemberId } from '@quorate/interface';
+import type { StateHash } from '@quorate/runtime';
 import { differenceAdvice } from '../divergence/difference.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ReplicaContext } from '../replica-context.ts';

@@ -1,4 +1,5 @@
 import {
+  checkOptionNames,
   crc32,
   decodeConfig,
   encodeConfig,
@@ -12,8 +13,8 @@ import {
   placeEntries,
 } from '@quorate/interface';
 import type { Config, EntryBatch, Failure, Index, JournalBatch, MemberId, Recovered, Storage } from '@quorate/interface';
-import { adviceFor, checkOptionNames } from '@quorate/interface/internal';
-import type { Audience } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/runtime/internal';
+import type { Audience } from '@quorate/runtime/internal';
 import { appendDurably, recoveryEntries, tokenJumpEntry } from './recovery-entries.ts';
 import type { StampedRecovery } from './recovery-entries.ts';
 import type { Era } from '../eras/era.ts';

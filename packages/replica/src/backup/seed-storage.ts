@@ -1,7 +1,16 @@
-import { failure, isFailure, placeEntries } from '@quorate/interface';
-import type { Config, CoreKind, Crc32, EntryBatch, Failure, MachineName, MemberId } from '@quorate/interface';
-import type { SnapshotMeta, SnapshotWriter, Storage } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames, failure, isFailure, placeEntries } from '@quorate/interface';
+import type {
+  Config,
+  CoreKind,
+  Crc32,
+  EntryBatch,
+  Failure,
+  MachineName,
+  MemberId,
+  SnapshotMeta,
+  SnapshotWriter,
+  Storage,
+} from '@quorate/interface';
 import { seedSnapshot } from '../snapshots/seed-snapshot.ts';
 import { initialSnapshotMark } from './initial-snapshot-mark.ts';
 import { appendDurably, recoveryEntries } from './recovery-entries.ts';

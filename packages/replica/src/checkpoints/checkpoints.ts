@@ -1,6 +1,5 @@
-import { failure, isFailure } from '@quorate/interface';
+import { checkpointPrefix, failure, firstScrubDelayMs, isFailure } from '@quorate/interface';
 import type { Checkpoint, DurableState, Failure, Index, SnapshotMeta } from '@quorate/interface';
-import { checkpointPrefix, firstScrubDelayMs } from '@quorate/interface/internal';
 import type { Apply } from '../apply/apply.ts';
 import { EngineWatch } from '../disk-health/engine-watch.ts';
 import type { ReplicaContext } from '../replica-context.ts';

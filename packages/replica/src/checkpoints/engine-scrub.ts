@@ -1,6 +1,5 @@
-import { isFailure } from '@quorate/interface';
+import { firstScrubDelayMs, isFailure } from '@quorate/interface';
 import type { Failure, Host, ScrubEvent, ScrubStep } from '@quorate/interface';
-import { firstScrubDelayMs } from '@quorate/interface/internal';
 
 /** About 4 MiB a second, as for the storage's files. */
 const bytesPerMs = 4096;

@@ -1,7 +1,7 @@
-import { failure, isFailure, lastOf, lostReplicaAdvice, sliceEntries } from '@quorate/interface';
+import { failure, isCheckpointId, isFailure, lastOf, lostReplicaAdvice, sliceEntries } from '@quorate/interface';
 import type { Failure, Identity, Index, MemberId, Recovered, StateMachine } from '@quorate/interface';
-import { adviceFor, isCheckpointId } from '@quorate/interface/internal';
-import type { Audience } from '@quorate/interface/internal';
+import { adviceFor } from '@quorate/runtime/internal';
+import type { Audience } from '@quorate/runtime/internal';
 import { upgradeAdvice } from '../apply/machine-problems.ts';
 import { decodeHead } from './checkpoint-head.ts';
 

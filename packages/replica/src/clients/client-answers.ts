@@ -1,6 +1,7 @@
 import { ConsensusError, consensusErrorCodes, encodeText } from '@quorate/interface';
-import { causeLine, reportedMethods } from '@quorate/interface/internal';
-import type { ClientResults, LinkId, ReadReport, Transport } from '@quorate/interface';
+import type { LinkId, ReadReport, Transport } from '@quorate/interface';
+import type { ClientResults } from '@quorate/runtime';
+import { causeLine, reportedMethods } from '@quorate/runtime/internal';
 import type { AnswerConsumer } from '../reads/reads.ts';
 import type { ReplySink } from '../commands/waiters.ts';
 

@@ -1,4 +1,5 @@
-import type { CertificateCredentials, ClientCredentials, ConsensusError } from '@quorate/interface';
+import type { CertificateCredentials, ConsensusError } from '@quorate/interface';
+import type { ClientCredentials } from '@quorate/runtime';
 
 /**
  * Authenticates and authorizes native clients. The replica calls it once for each link. Without a guard, every client that the transport

@@ -1,4 +1,4 @@
-import { PacedTransport } from '@quorate/interface/internal';
+import { PacedTransport } from '@quorate/runtime/internal';
 import { clientLinkBounds } from '../replica-limits.ts';
 import type { ResolvedOptions } from '../replica-options.ts';
 

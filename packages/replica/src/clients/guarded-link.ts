@@ -1,5 +1,6 @@
 import { ConsensusError, isBytes } from '@quorate/interface';
-import type { CertificateCredentials, ClientCredentials, LinkRemote } from '@quorate/interface';
+import type { CertificateCredentials, LinkRemote } from '@quorate/interface';
+import type { ClientCredentials } from '@quorate/runtime';
 import type { ClientLink } from './client-answers.ts';
 import type { ClientAccess, ClientGuard } from './client-guard.ts';
 

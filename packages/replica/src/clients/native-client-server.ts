@@ -1,17 +1,7 @@
-import { at, ConsensusError, frameTypes, isBytes, parseFrame } from '@quorate/interface';
-import { frameHead, pacedClientVersion, PacedTransport, textOf } from '@quorate/interface/internal';
-import type {
-  Admission,
-  ClientCommands,
-  ClientLogin,
-  ClientQueries,
-  LinkId,
-  MemberId,
-  RuntimeMessage,
-  SessionOpen,
-  Transport,
-  TransportHandlers,
-} from '@quorate/interface';
+import { at, ConsensusError, frameHead, frameTypes, isBytes, parseFrame } from '@quorate/interface';
+import type { Admission, LinkId, MemberId, Transport, TransportHandlers } from '@quorate/interface';
+import type { ClientCommands, ClientLogin, ClientQueries, RuntimeMessage, SessionOpen } from '@quorate/runtime';
+import { pacedClientVersion, PacedTransport, textOf } from '@quorate/runtime/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';

@@ -1,5 +1,5 @@
 import { ConsensusError, encodeText } from '@quorate/interface';
-import { isCommandId, maxIdBytes } from '@quorate/interface/internal';
+import { isCommandId, maxIdBytes } from '@quorate/runtime/internal';
 
 /**
  * Returns the id under which a client's command is stored. Each identity has its own ids, because a repetition gets the stored reply,

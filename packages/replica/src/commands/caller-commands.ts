@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import { checkBytes, checkCommandId } from '@quorate/interface/internal';
+import { checkBytes, checkCommandId } from '@quorate/runtime/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { CommandId } from '../apply/envelope.ts';

@@ -1,5 +1,5 @@
 import { at } from '@quorate/interface';
-import type { Forward } from '@quorate/interface';
+import type { Forward } from '@quorate/runtime';
 import type { SequenceList } from './run-builder.ts';
 import type { Waiters } from './waiters.ts';
 

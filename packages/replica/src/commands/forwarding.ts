@@ -1,14 +1,7 @@
 import { at, decodeText, encodeText } from '@quorate/interface';
-import type {
-  ConsensusError,
-  ConsensusErrorCode,
-  Forward,
-  ForwardRefused,
-  LinkId,
-  MemberId,
-  PrepareFailed,
-} from '@quorate/interface';
-import { causeLine } from '@quorate/interface/internal';
+import type { ConsensusError, ConsensusErrorCode, LinkId, MemberId } from '@quorate/interface';
+import type { Forward, ForwardRefused, PrepareFailed } from '@quorate/runtime';
+import { causeLine } from '@quorate/runtime/internal';
 import { EnvelopeReader, isLeaderOnly } from '../apply/envelope.ts';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ReplicaContext } from '../replica-context.ts';

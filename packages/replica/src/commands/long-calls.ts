@@ -1,5 +1,6 @@
 import { decodeText, encodeText } from '@quorate/interface';
-import type { MemberId, PrepareFailed } from '@quorate/interface';
+import type { MemberId } from '@quorate/interface';
+import type { PrepareFailed } from '@quorate/runtime';
 import { envelopeKinds, hasId, type EnvelopeReader } from '../apply/envelope.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 import type { PeerLinks } from '../peers/links.ts';

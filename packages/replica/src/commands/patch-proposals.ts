@@ -1,5 +1,6 @@
 import { ConsensusError, invariant } from '@quorate/interface';
-import type { Forward, RoleChange, Stamp } from '@quorate/interface';
+import type { RoleChange, Stamp } from '@quorate/interface';
+import type { Forward } from '@quorate/runtime';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds, EnvelopeReader, hasId } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';

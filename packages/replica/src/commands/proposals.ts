@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import type { ConsensusErrorCode, LinkId } from '@quorate/interface';
-import { ShortTimeout } from '@quorate/interface/internal';
+import { ShortTimeout } from '@quorate/runtime/internal';
 import { envelopeBytes, envelopeKinds, isLeaderOnly, principalOf, withoutRetention, writeEnvelope } from '../apply/envelope.ts';
 import type { Ending, Uses } from '../components.ts';
 import { featureOfEntry } from '../features/feature-table.ts';

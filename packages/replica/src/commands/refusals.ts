@@ -1,6 +1,7 @@
 import { at } from '@quorate/interface';
-import type { ConsensusError, ConsensusErrorCode, LinkId, PrepareFailed, RejectReason } from '@quorate/interface';
-import { receivedError, splitCode, textOf } from '@quorate/interface/internal';
+import type { ConsensusError, ConsensusErrorCode, LinkId, RejectReason } from '@quorate/interface';
+import type { PrepareFailed } from '@quorate/runtime';
+import { receivedError, splitCode, textOf } from '@quorate/runtime/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import { needsNumber } from '../apply/envelope.ts';
 import type { Uses } from '../components.ts';

@@ -1,5 +1,5 @@
-import { checkBytes, checkCallback, checkMilliseconds } from '@quorate/interface/internal';
 import type { ConsensusError, Tenure } from '@quorate/interface';
+import { checkBytes, checkCallback, checkMilliseconds } from '@quorate/runtime/internal';
 import type { AppliedState } from '../apply/applied-state.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { tenureBody } from '../apply/fencing-tokens.ts';

@@ -1,5 +1,5 @@
 import type { Index, Stamp } from '@quorate/interface';
-import { scaledWaitMs, textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/runtime/internal';
 import type { Apply } from '../apply/apply.ts';
 import type { Uses } from '../components.ts';
 import type { ReplicaContext } from '../replica-context.ts';

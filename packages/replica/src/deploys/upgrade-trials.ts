@@ -1,4 +1,5 @@
-import type { Index, MemberId, RoleChange, RuntimeMessage } from '@quorate/interface';
+import type { Index, MemberId, RoleChange } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import type { Apply } from '../apply/apply.ts';
 import type { Uses } from '../components.ts';
 import type { PeerFeatures } from '../features/features.ts';

@@ -1,5 +1,5 @@
 import type { Failure, MemberId } from '@quorate/interface';
-import { hasFixedLeader, hasQuorum } from '@quorate/interface/internal';
+import { hasFixedLeader, hasQuorum } from '@quorate/runtime/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 import { isChanging } from '../membership/steps.ts';

@@ -1,5 +1,5 @@
 import type { DurableState } from '@quorate/interface';
-import { type PoolProbe, poolProbeKey } from '@quorate/interface/internal';
+import { type PoolProbe, poolProbeKey } from '@quorate/runtime/internal';
 import type { ReplicaContext } from '../replica-context.ts';
 import type { EngineStatus } from '../replica-status.ts';
 import { checksUntilHang, checksUntilStall } from './disk-health.ts';

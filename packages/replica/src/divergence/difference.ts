@@ -1,4 +1,5 @@
-import type { MemberId, StateCheck } from '@quorate/interface';
+import type { MemberId } from '@quorate/interface';
+import type { StateCheck } from '@quorate/runtime';
 import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { ReplicaStatus } from '../replica-status.ts';

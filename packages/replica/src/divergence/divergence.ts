@@ -1,4 +1,5 @@
-import type { ConsensusError, MemberId, StateCheck, StateRepair } from '@quorate/interface';
+import type { ConsensusError, MemberId } from '@quorate/interface';
+import type { StateCheck, StateRepair } from '@quorate/runtime';
 import { Difference } from './difference.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
 import { type Comparison, sourceOfHealing } from './healing.ts';

@@ -1,5 +1,5 @@
 import type { Config, MemberId } from '@quorate/interface';
-import { majority } from '@quorate/interface/internal';
+import { majority } from '@quorate/runtime/internal';
 import type { Hashes } from './judge.ts';
 
 /** The result of a comparison in which some members have failed to apply a patch. */

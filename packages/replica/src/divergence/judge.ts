@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import { majority } from '@quorate/interface/internal';
+import { majority } from '@quorate/runtime/internal';
 
 /** The hashes of the members' states at one point of the log. A member that has not answered has none. */
 export interface Hashes {

@@ -1,5 +1,6 @@
 import { isFailure } from '@quorate/interface';
-import type { ConsensusError, ConsensusErrorCode, Index, LinkId, MemberId, StateRepair } from '@quorate/interface';
+import type { ConsensusError, ConsensusErrorCode, Index, LinkId, MemberId } from '@quorate/interface';
+import type { StateRepair } from '@quorate/runtime';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { GuardedReader } from '../apply/guarded-machine.ts';
 import { memberName } from '../membership/member-name.ts';

@@ -1,4 +1,5 @@
-import type { Index, LinkId, MemberId, SnapshotSink, StateRepair } from '@quorate/interface';
+import type { Index, LinkId, MemberId, SnapshotSink } from '@quorate/interface';
+import type { StateRepair } from '@quorate/runtime';
 import { SnapshotDecoder } from '../snapshots/snapshot-format.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
 import type { Verdicts } from './verdicts.ts';

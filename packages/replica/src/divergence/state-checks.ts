@@ -1,4 +1,5 @@
-import type { Index, MemberId, StateCheck } from '@quorate/interface';
+import type { Index, MemberId } from '@quorate/interface';
+import type { StateCheck } from '@quorate/runtime';
 import type { Difference } from './difference.ts';
 import type { DivergenceParts } from './divergence-parts.ts';
 import type { Comparison } from './healing.ts';

@@ -1,5 +1,5 @@
 import type { ConsensusError, CoreKind, MemberId } from '@quorate/interface';
-import { hasQuorum } from '@quorate/interface/internal';
+import { hasQuorum } from '@quorate/runtime/internal';
 import { memberName } from '../membership/member-name.ts';
 import type { Refusal } from '../membership/plan-change.ts';
 import { isChanging } from '../membership/steps.ts';

@@ -1,6 +1,6 @@
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Identity, MessageCodec, QuorumSizes } from '@quorate/interface';
-import type { Advice } from '@quorate/interface/internal';
+import type { Advice } from '@quorate/runtime/internal';
 import { MemberStop } from '../member-stop.ts';
 import { preferenceProblems } from '../membership/announced-options.ts';
 import type { Refusal } from '../membership/plan-change.ts';

@@ -1,5 +1,5 @@
 import type { StateMachine } from '@quorate/interface';
-import { fragmentsBit } from '@quorate/interface/internal';
+import { fragmentsBit } from '@quorate/runtime/internal';
 import { envelopeKinds } from '../apply/envelope.ts';
 import { applicationOf } from '../deploys/application.ts';
 

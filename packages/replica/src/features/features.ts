@@ -1,4 +1,5 @@
-import type { Hello, Identity, MemberFeatures, MemberId, MemberInfo } from '@quorate/interface';
+import type { Identity, MemberFeatures, MemberId, MemberInfo } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import { commandTypesOf, hasCommandType } from '../deploys/command-types.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';

@@ -1,4 +1,4 @@
-import type { Hello } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import { applicationOf } from '../deploys/application.ts';
 import { type Feature, featureSet, featureTable, hasFeature, predatesPreview8 } from './feature-table.ts';
 import { withReleasedFlags } from './released-flags.ts';

@@ -1,4 +1,5 @@
-import type { KnownIncarnations, Incarnation, MemberId, IncarnationHistory } from '@quorate/interface';
+import type { Incarnation, IncarnationHistory, MemberId } from '@quorate/interface';
+import type { KnownIncarnations } from '@quorate/runtime';
 
 /**
  * How one history of a member's incarnations relates to another history of the same member. `parted` means that two copies of the

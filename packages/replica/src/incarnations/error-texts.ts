@@ -1,6 +1,6 @@
-import type { Config, Failure, MemberId } from '@quorate/interface';
-import type { Advice } from '@quorate/interface/internal';
 import { failure } from '@quorate/interface';
+import type { Config, Failure, MemberId } from '@quorate/interface';
+import type { Advice } from '@quorate/runtime/internal';
 import type { HandshakeReports } from './compare-incarnations.ts';
 import { memberName } from '../membership/member-name.ts';
 

@@ -1,4 +1,5 @@
-import type { KnownIncarnations, MemberId, RuntimeMessage } from '@quorate/interface';
+import type { MemberId } from '@quorate/interface';
+import type { KnownIncarnations, RuntimeMessage } from '@quorate/runtime';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import { compareHistories } from './compare-incarnations.ts';

@@ -1,5 +1,6 @@
 import { failure, frameTypes, parseFrame } from '@quorate/interface';
-import type { KnownIncarnations, LinkId, MemberId, IncarnationHistory, RuntimeMessage } from '@quorate/interface';
+import type { IncarnationHistory, LinkId, MemberId } from '@quorate/interface';
+import type { KnownIncarnations, RuntimeMessage } from '@quorate/runtime';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from '../peers/admission.ts';
 import { judge } from './compare-incarnations.ts';

@@ -1,16 +1,16 @@
 import { failure, isFailure } from '@quorate/interface';
 import type {
   Failure,
+  Incarnation,
+  IncarnationHistory,
+  IncarnationProgress,
   Index,
   Journal,
   JournalBatch,
-  KnownIncarnations,
-  Incarnation,
   MemberId,
-  IncarnationHistory,
-  IncarnationProgress,
   Storage,
 } from '@quorate/interface';
+import type { KnownIncarnations } from '@quorate/runtime';
 import { compareHistories, missingIncarnations } from './compare-incarnations.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { ReplicaContext } from '../replica-context.ts';

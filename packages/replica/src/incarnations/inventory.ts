@@ -1,4 +1,4 @@
-import { isFailure, lostData } from '@quorate/interface';
+import { isFailure, isOwnSnapshotId, lostData } from '@quorate/interface';
 import type {
   ExpectedIdentity,
   Failure,
@@ -8,7 +8,6 @@ import type {
   SnapshotMeta,
   Storage,
 } from '@quorate/interface';
-import { isOwnSnapshotId } from '@quorate/interface/internal';
 
 interface Opened {
   readonly storage: Storage;

@@ -1,6 +1,7 @@
 import { at } from '@quorate/interface';
-import type { ConsensusError, ConsensusErrorCode, Forward, LinkId } from '@quorate/interface';
-import { ShortTimeout, textOf } from '@quorate/interface/internal';
+import type { ConsensusError, ConsensusErrorCode, LinkId } from '@quorate/interface';
+import type { Forward } from '@quorate/runtime';
+import { ShortTimeout, textOf } from '@quorate/runtime/internal';
 import { needsNumber } from '../apply/envelope.ts';
 import { timeoutAt } from '../commands/forwarded-timeouts.ts';
 import type { FailedPrepare } from '../commands/forwarding.ts';

@@ -15,7 +15,8 @@
 //
 // The intake does not answer callers, and does not decide how many commands a member accepts. `Proposals` and `Refusals` do that.
 
-import type { Forward, Index, LinkId, RejectReason } from '@quorate/interface';
+import type { Index, LinkId, RejectReason } from '@quorate/interface';
+import type { Forward } from '@quorate/runtime';
 import type { ApplyCost } from '../apply/apply-cost.ts';
 import type { Forwarding } from '../commands/forwarding.ts';
 import type { PatchParts, PatchProposals } from '../commands/patch-proposals.ts';

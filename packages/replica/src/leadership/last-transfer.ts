@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { scaledWaitMs } from '@quorate/runtime/internal';
 import type { Forwarding } from '../commands/forwarding.ts';
 import type { Uses } from '../components.ts';
 import type { ReplicaContext } from '../replica-context.ts';

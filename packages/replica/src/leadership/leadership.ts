@@ -1,5 +1,6 @@
-import type { LinkId, MemberId, MembershipMessage } from '@quorate/interface';
-import { hasFixedLeader, textOf } from '@quorate/interface/internal';
+import type { LinkId, MemberId } from '@quorate/interface';
+import type { MembershipMessage } from '@quorate/runtime';
+import { hasFixedLeader, textOf } from '@quorate/runtime/internal';
 import type { ChangeLeader } from '../membership/change-leader.ts';
 import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';

@@ -1,4 +1,5 @@
-import type { Config, MemberId, Presence } from '@quorate/interface';
+import type { Config, MemberId } from '@quorate/interface';
+import type { Presence } from '@quorate/runtime';
 import { memberName } from '../membership/member-name.ts';
 
 /** The options of a replica that decide whom it prefers as the leader. */

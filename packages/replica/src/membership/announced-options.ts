@@ -1,5 +1,5 @@
 import type { CoreKind, OptionRule } from '@quorate/interface';
-import { hasFixedLeader } from '@quorate/interface/internal';
+import { hasFixedLeader } from '@quorate/runtime/internal';
 import { preferredNames } from '../leadership/preference.ts';
 import type { Preference } from '../leadership/preference.ts';
 

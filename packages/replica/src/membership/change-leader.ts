@@ -1,5 +1,5 @@
 import type { Config, MemberId, RoleChange } from '@quorate/interface';
-import { hasQuorum } from '@quorate/interface/internal';
+import { hasQuorum } from '@quorate/runtime/internal';
 import { memberName } from './member-name.ts';
 import type { MembershipParts } from './membership-parts.ts';
 import { PendingChanges } from './pending-changes.ts';

@@ -1,6 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import type { Advice } from '@quorate/interface/internal';
+import type { Advice } from '@quorate/runtime/internal';
 
 /** Returns the failure with which a member stops when it learns of its removal. */
 export function removedFailure(advice: Advice): Failure {

@@ -1,6 +1,7 @@
-import { encodeConfig, frameTypes } from '@quorate/interface';
-import { frameHead, scaledWaitMs, textOf } from '@quorate/interface/internal';
-import type { Config, ConsensusError, Hello, LinkId, Presence, RuntimeMessage, TransportHandlers } from '@quorate/interface';
+import { encodeConfig, frameHead, frameTypes } from '@quorate/interface';
+import type { Config, ConsensusError, LinkId, TransportHandlers } from '@quorate/interface';
+import type { Hello, Presence, RuntimeMessage } from '@quorate/runtime';
+import { scaledWaitMs, textOf } from '@quorate/runtime/internal';
 import type { Uses } from '../components.ts';
 import { missingIncarnations } from '../incarnations/compare-incarnations.ts';
 import type { IncarnationTracker } from '../incarnations/incarnation-tracker.ts';

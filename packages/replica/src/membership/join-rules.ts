@@ -1,5 +1,6 @@
-import type { Config, Hello, LinkKind, MemberId, MemberInfo, Presence } from '@quorate/interface';
-import type { Advice } from '@quorate/interface/internal';
+import type { Config, LinkKind, MemberId, MemberInfo } from '@quorate/interface';
+import type { Hello, Presence } from '@quorate/runtime';
+import type { Advice } from '@quorate/runtime/internal';
 import type { ReplicaContext } from '../replica-context.ts';
 import type { MemberRequest } from './member-calls.ts';
 import { memberName } from './member-name.ts';

@@ -1,5 +1,5 @@
 import type { Index } from '@quorate/interface';
-import { quorumSize } from '@quorate/interface/internal';
+import { quorumSize } from '@quorate/runtime/internal';
 import type { MembershipParts } from './membership-parts.ts';
 import type { ProgressPoll } from './progress-poll.ts';
 import { targetRoleOf } from './steps.ts';

@@ -1,6 +1,7 @@
 import { decodeConfig, encodeConfig, isChanged } from '@quorate/interface';
-import type { Config, Effects, LinkId, MemberId, MembershipMessage, RoleChange } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import type { Config, Effects, LinkId, MemberId, RoleChange } from '@quorate/interface';
+import type { MembershipMessage } from '@quorate/runtime';
+import { textOf } from '@quorate/runtime/internal';
 import { Leadership } from '../leadership/leadership.ts';
 import { MemberStop } from '../member-stop.ts';
 import { PeerSurvey } from '../peers/peer-survey.ts';

@@ -1,5 +1,6 @@
-import type { Index, MemberId, Progress, ProgressRequest } from '@quorate/interface';
-import { hasQuorum } from '@quorate/interface/internal';
+import type { Index, MemberId } from '@quorate/interface';
+import type { Progress, ProgressRequest } from '@quorate/runtime';
+import { hasQuorum } from '@quorate/runtime/internal';
 import { preferredNames } from '../leadership/preference.ts';
 import { probeRound } from '../slowness/probe-round.ts';
 import type { MembershipParts } from './membership-parts.ts';

@@ -1,4 +1,5 @@
-import type { Config, Hello, MemberId } from '@quorate/interface';
+import type { Config, MemberId } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import type { MemberRequest } from './member-calls.ts';
 import type { Refusal } from './plan-change.ts';
 

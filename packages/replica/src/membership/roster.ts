@@ -1,4 +1,5 @@
-import type { Config, Index, MemberId, MemberInfo, Presence, TransportPeer } from '@quorate/interface';
+import type { Config, Index, MemberId, MemberInfo, TransportPeer } from '@quorate/interface';
+import type { Presence } from '@quorate/runtime';
 import { announcedPreference } from '../leadership/preference.ts';
 import { memberName } from './member-name.ts';
 import { MemberStop } from '../member-stop.ts';

@@ -1,4 +1,5 @@
-import type { Config, FailureDetector, MemberId, ProgressRequest } from '@quorate/interface';
+import type { Config, FailureDetector, MemberId } from '@quorate/interface';
+import type { ProgressRequest } from '@quorate/runtime';
 import type { HealingOptions } from '../replica-options.ts';
 import { type InheritedSilences, minSharedSilenceMs } from './inherited-silences.ts';
 import { memberName } from './member-name.ts';

@@ -4,15 +4,14 @@ import type {
   CertificateCredentials,
   Config,
   Failure,
-  Hello,
   Identity,
   LinkKind,
-  MachineInfo,
   MachineName,
   MemberId,
   MemberInfo,
 } from '@quorate/interface';
-import { majority } from '@quorate/interface/internal';
+import type { Hello, MachineInfo } from '@quorate/runtime';
+import { majority } from '@quorate/runtime/internal';
 import type { Uses } from '../components.ts';
 import type { Features } from '../features/features.ts';
 import { announces, mayDiffer, oldReleaseRefusal, withFeatures } from '../features/hello-features.ts';

@@ -1,5 +1,6 @@
 import { frameTypes, parseFrame } from '@quorate/interface';
-import type { EntryBatch, MessageCodec, RuntimeMessage } from '@quorate/interface';
+import type { EntryBatch, MessageCodec } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import { durabilityMarkBytes, readDurabilityMark } from '../incarnations/durability-mark.ts';
 import { decodeEntries } from './entry-section.ts';
 

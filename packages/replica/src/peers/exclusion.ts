@@ -1,7 +1,7 @@
 import { failure } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
 import type { Failure, MemberId } from '@quorate/interface';
-import type { Advice } from '@quorate/interface/internal';
+import { splitCode } from '@quorate/runtime/internal';
+import type { Advice } from '@quorate/runtime/internal';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';

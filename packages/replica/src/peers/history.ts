@@ -1,5 +1,6 @@
 import { failure, frameTypes, parseFrame } from '@quorate/interface';
-import type { HistoryReport, Identity, LinkId, MemberId, MemberInfo } from '@quorate/interface';
+import type { Identity, LinkId, MemberId, MemberInfo } from '@quorate/interface';
+import type { HistoryReport } from '@quorate/runtime';
 import type { PeerFeatures } from '../features/features.ts';
 import { MemberStop } from '../member-stop.ts';
 import type { ReplicaContext } from '../replica-context.ts';

@@ -1,5 +1,5 @@
 import type { LinkId, MemberId } from '@quorate/interface';
-import { saturationText, splitCode } from '@quorate/interface/internal';
+import { saturationText, splitCode } from '@quorate/runtime/internal';
 import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import { saturatedAt } from './pacing.ts';

@@ -1,6 +1,6 @@
 // The refusals that the refused process acts on.
 import type { LinkKind, MemberId } from '@quorate/interface';
-import type { Advice } from '@quorate/interface/internal';
+import type { Advice } from '@quorate/runtime/internal';
 import { type Feature, featureTable } from '../features/feature-table.ts';
 import { withFields } from './refusal-fields.ts';
 

@@ -1,6 +1,6 @@
-import { encodeConfig, frameTypes, parseFrame } from '@quorate/interface';
-import { frameHead } from '@quorate/interface/internal';
-import type { Lane, LinkId, LinkProgress, MemberId, RuntimeMessage, Send, TransportHandlers } from '@quorate/interface';
+import { encodeConfig, frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import type { Lane, LinkId, LinkProgress, MemberId, Send, TransportHandlers } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import type { PeerFeatures } from '../features/features.ts';
 import type { PeerAdmission } from './admission.ts';
 import { decodeEntries, encodeEntries } from './entry-section.ts';

@@ -1,4 +1,5 @@
-import type { LinkId, LinkProgress, MemberId, RuntimeMessage } from '@quorate/interface';
+import type { LinkId, LinkProgress, MemberId } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import type { ReplicaContext } from '../replica-context.ts';
 import type { LinkStatus } from '../replica-status.ts';
 import type { Outbox } from './outbox.ts';

@@ -1,5 +1,5 @@
 import type { LinkId, Transport } from '@quorate/interface';
-import { PacedTransport, saturationText } from '@quorate/interface/internal';
+import { PacedTransport, saturationText } from '@quorate/runtime/internal';
 import type { ReplicaContext } from '../replica-context.ts';
 import { memberName } from '../membership/member-name.ts';
 import { linkBounds } from '../replica-limits.ts';

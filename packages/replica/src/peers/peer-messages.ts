@@ -1,4 +1,5 @@
-import type { LinkId, LinkProgress, MemberId, RuntimeMessage } from '@quorate/interface';
+import type { LinkId, LinkProgress, MemberId } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import type { StateComparison } from '../apply/state-comparison.ts';
 import type { NativeClientServer } from '../clients/native-client-server.ts';
 import type { Forwarding } from '../commands/forwarding.ts';

@@ -1,4 +1,5 @@
-import type { Index, MemberId, Progress } from '@quorate/interface';
+import type { Index, MemberId } from '@quorate/interface';
+import type { Progress } from '@quorate/runtime';
 import { memberName } from '../membership/member-name.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import type { ProgressPoll } from '../membership/progress-poll.ts';

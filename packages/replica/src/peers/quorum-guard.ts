@@ -1,6 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { MemberId, QuorumSizes } from '@quorate/interface';
-import { majority } from '@quorate/interface/internal';
+import { majority } from '@quorate/runtime/internal';
 import { MemberStop } from '../member-stop.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 import { maxMembers } from '../membership/plan-change.ts';

@@ -1,5 +1,5 @@
 import type { ConsensusError, ReadReport } from '@quorate/interface';
-import { ShortTimeout } from '@quorate/interface/internal';
+import { ShortTimeout } from '@quorate/runtime/internal';
 import type { ReplicaContext } from '../replica-context.ts';
 import { Lateness } from '../user-code/lateness.ts';
 import type { Claim } from '../user-code/time-budget.ts';

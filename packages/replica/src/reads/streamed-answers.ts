@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import { checkCallback } from '@quorate/interface/internal';
+import { checkCallback } from '@quorate/runtime/internal';
 import type { AnswerStream } from './answer-stream.ts';
 import type { GuardedAnswer } from '../apply/guarded-machine.ts';
 import type { ReplicaContext } from '../replica-context.ts';

@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import { hasQuorum, quorumSize } from '@quorate/interface/internal';
+import { hasQuorum, quorumSize } from '@quorate/runtime/internal';
 import { rankOf } from '../leadership/preference.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 import type { Vitals } from './vitals.ts';

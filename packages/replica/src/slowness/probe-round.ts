@@ -1,4 +1,4 @@
-import type { RuntimeMessage } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 
 /** The round of a poll that is a probe. `ProgressPoll` counts its own rounds from 1. */
 export const probeRound = 0;

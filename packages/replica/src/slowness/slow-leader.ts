@@ -1,5 +1,5 @@
 import type { MemberId } from '@quorate/interface';
-import { hasFixedLeader } from '@quorate/interface/internal';
+import { hasFixedLeader } from '@quorate/runtime/internal';
 import type { Leadership } from '../leadership/leadership.ts';
 import type { MembershipParts } from '../membership/membership-parts.ts';
 import { type Known, Outlook } from './outlook.ts';

@@ -1,6 +1,6 @@
-import { isFailure } from '@quorate/interface';
-import type { LinkId, MemberId, SnapshotChunk, SnapshotMeta, SnapshotWriter } from '@quorate/interface';
-import { isCheckpointId } from '@quorate/interface/internal';
+import { isCheckpointId, isFailure } from '@quorate/interface';
+import type { LinkId, MemberId, SnapshotMeta, SnapshotWriter } from '@quorate/interface';
+import type { SnapshotChunk } from '@quorate/runtime';
 import type { PeerLinks } from '../peers/links.ts';
 import type { ReplicaContext } from '../replica-context.ts';
 import { ReadAhead } from './read-ahead.ts';

@@ -1,6 +1,6 @@
-import { isFailure } from '@quorate/interface';
-import type { LinkId, SnapshotRead } from '@quorate/interface';
-import { isCheckpointId } from '@quorate/interface/internal';
+import { isCheckpointId, isFailure } from '@quorate/interface';
+import type { LinkId } from '@quorate/interface';
+import type { SnapshotRead } from '@quorate/runtime';
 import type { Uses } from '../components.ts';
 import type { LearnerThrottle } from './learner-throttle.ts';
 import type { PeerLinks } from '../peers/links.ts';

@@ -1,4 +1,5 @@
-import type { ClockReading, MemberId, RoleChange } from '@quorate/interface';
+import type { MemberId, RoleChange } from '@quorate/interface';
+import type { ClockReading } from '@quorate/runtime';
 import type { Apply } from '../apply/apply.ts';
 import { envelopeKinds } from '../apply/envelope.ts';
 import type { Staging } from '../intake/staging.ts';

@@ -1,4 +1,4 @@
-import type { ShortTimeout } from '@quorate/interface/internal';
+import type { ShortTimeout } from '@quorate/runtime/internal';
 
 /** The number of recent durations that set the margin. */
 const samples = 8;

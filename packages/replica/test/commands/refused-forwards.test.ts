@@ -1,5 +1,4 @@
-import { frameTypes, parseFrame } from '@quorate/interface';
-import { frameHead } from '@quorate/interface/internal';
+import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
 import type { ConsensusErrorCode } from '@quorate/interface';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../fixtures/cluster.ts';

@@ -1,5 +1,5 @@
 import type { DurableState } from '@quorate/interface';
-import { poolProbeKey } from '@quorate/interface/internal';
+import { poolProbeKey } from '@quorate/runtime/internal';
 import { expect, test } from 'vitest';
 import { EngineWatch } from '../../src/disk-health/engine-watch.ts';
 import type { ReplicaContext } from '../../src/replica-context.ts';

@@ -1,4 +1,5 @@
-import type { Hello, MemberFeatures } from '@quorate/interface';
+import type { MemberFeatures } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import { expect, test } from 'vitest';
 import { allFeatures, featureSet, featureTable, settledFeatures } from '../../src/features/feature-table.ts';
 import { Features } from '../../src/features/features.ts';

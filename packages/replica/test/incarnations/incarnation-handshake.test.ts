@@ -1,6 +1,6 @@
-import { frameTypes, parseFrame } from '@quorate/interface';
-import { frameHead } from '@quorate/interface/internal';
-import type { LinkId, MemberId, IncarnationHistory, RuntimeMessage, TransportHandlers } from '@quorate/interface';
+import { frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import type { IncarnationHistory, LinkId, MemberId, TransportHandlers } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import { expect, test } from 'vitest';
 import type { PeerAdmission } from '../../src/peers/admission.ts';
 import { durabilityMark } from '../../src/incarnations/durability-mark.ts';

@@ -1,11 +1,6 @@
 import { at } from '@quorate/interface';
-import type {
-  JournalBatch,
-  KnownIncarnations,
-  IncarnationHistory,
-  IncarnationProgress,
-  RuntimeMessage,
-} from '@quorate/interface';
+import type { IncarnationHistory, IncarnationProgress, JournalBatch } from '@quorate/interface';
+import type { KnownIncarnations, RuntimeMessage } from '@quorate/runtime';
 import { expect, test } from 'vitest';
 import type { PeerAdmission } from '../../src/peers/admission.ts';
 import { compareHistories } from '../../src/incarnations/compare-incarnations.ts';

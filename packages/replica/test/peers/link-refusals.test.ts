@@ -1,6 +1,6 @@
-import type { Hello } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
+import { adviceFor } from '@quorate/runtime/internal';
 import { describe, expect, test } from 'vitest';
-import { adviceFor } from '@quorate/interface/internal';
 import { oldReleaseRefusal } from '../../src/features/hello-features.ts';
 import * as refusals from '../../src/peers/link-refusals.ts';
 import { readRefusal, withFields } from '../../src/peers/refusal-fields.ts';

@@ -1,6 +1,6 @@
-import { encodeText, frameTypes, parseFrame } from '@quorate/interface';
-import { frameHead } from '@quorate/interface/internal';
-import type { CoreKind, Hello, LinkId, Transport } from '@quorate/interface';
+import { encodeText, frameHead, frameTypes, parseFrame } from '@quorate/interface';
+import type { CoreKind, LinkId, Transport } from '@quorate/interface';
+import type { Hello } from '@quorate/runtime';
 import { describe, expect, test, vi } from 'vitest';
 import { settledFeatures } from '../../src/features/feature-table.ts';
 import type { Links } from '../../src/peers/links.ts';

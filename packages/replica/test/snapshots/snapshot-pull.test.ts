@@ -1,5 +1,6 @@
 import { crc32, noEpoch } from '@quorate/interface';
-import type { RuntimeMessage, SnapshotMeta } from '@quorate/interface';
+import type { SnapshotMeta } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import { describe, expect, test } from 'vitest';
 import type { ReplicaContext } from '../../src/replica-context.ts';
 import { SnapshotPull } from '../../src/snapshots/snapshot-pull.ts';

@@ -1,5 +1,6 @@
 import { frameTypes, parseFrame } from '@quorate/interface';
-import type { RuntimeMessage, Stamp, Tenure } from '@quorate/interface';
+import type { Stamp, Tenure } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import { expect, test } from 'vitest';
 import type { ClientGuard } from '../../src/index.ts';
 import { Cluster } from '../fixtures/cluster.ts';

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TLSSocket } from 'node:tls';
-import { checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames } from '@quorate/interface';
 import { isLoopback } from '@quorate/member/internal';
 import { sendError } from '../http/bodies.ts';
 import { httpError } from '../http/http-error.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { at } from '@quorate/interface';
 import type { StateMachine } from '@quorate/interface';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { FlagValues } from '../cli/flag-values.ts';
 import { createMetrics, clusterIdOf, genesisOf, memberId } from '@quorate/member/internal';

@@ -1,8 +1,8 @@
 import type { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { argumentError, ConsensusError } from '@quorate/interface';
-import { checkCallOptions, checkOptionNames } from '@quorate/interface/internal';
+import { argumentError, checkOptionNames, ConsensusError } from '@quorate/interface';
+import { checkCallOptions } from '@quorate/runtime/internal';
 import { defaultReplicaLimits } from '@quorate/replica';
 import type { CapturedState, Replica } from '@quorate/replica';
 import { encodeBackup, idInfo, snapshotChunks } from './backup-format.ts';

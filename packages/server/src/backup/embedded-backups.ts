@@ -1,7 +1,7 @@
 import type { Writable } from 'node:stream';
-import { argumentError } from '@quorate/interface';
-import { checkCallOptions, checkOptionNames } from '@quorate/interface/internal';
+import { argumentError, checkOptionNames } from '@quorate/interface';
 import type { Host, StateMachine } from '@quorate/interface';
+import { checkCallOptions } from '@quorate/runtime/internal';
 import type { Replica } from '@quorate/replica';
 import { loadStorage } from '../bootstrap/load-parts.ts';
 import { clusterOf, coreOf, partOrThrow, partsMemberOf } from '../embed/member-parts.ts';

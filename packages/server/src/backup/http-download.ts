@@ -1,4 +1,4 @@
-import { checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames } from '@quorate/interface';
 import { connectionFlags } from '../cli/connection-flags.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
 import type { FlagValues } from '../cli/flag-values.ts';

@@ -2,7 +2,7 @@ import type { Writable } from 'node:stream';
 import type { Placement } from '@quorate/groups';
 import { anyValue, isName, resolvePlacement, untilOf } from '@quorate/groups/internal';
 import { ConsensusError } from '@quorate/interface';
-import { scaledWaitMs } from '@quorate/interface/internal';
+import { scaledWaitMs } from '@quorate/runtime/internal';
 import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
 import type { SavedSpace, Shards, SpaceImages } from '@quorate/shards/internal';

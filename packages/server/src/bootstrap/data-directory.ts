@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { absolutePath, ignoreFile } from '@quorate/storage-file/internal';
+import { absolutePath, ignoreFile } from '@quorate/storage-file';
 
 /** Returns the data directory of a member that is given none. */
 export function defaultDirectory(name: string): string {

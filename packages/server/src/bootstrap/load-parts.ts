@@ -1,8 +1,8 @@
 import { protobufCodec } from '@quorate/codec-protobuf';
 import { nodeHost } from '@quorate/host/node';
-import { failure } from '@quorate/interface';
+import { checkOptionNames, failure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, SharedStorage, Storage, Transport } from '@quorate/interface';
-import { checkOptionNames, isError, textOf } from '@quorate/interface/internal';
+import { isError, textOf } from '@quorate/runtime/internal';
 import type { LinkBounds, ReplicaOptions } from '@quorate/replica';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { CurveOptions, MemberFlags } from '../flags/member-flags.ts';

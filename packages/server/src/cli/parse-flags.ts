@@ -1,4 +1,4 @@
-import { editDistance, nearest } from '@quorate/interface/internal';
+import { editDistance, nearest } from '@quorate/interface';
 import { deploymentVariables } from './deployment-defaults.ts';
 import type { FlagDefinition } from './flag-table.ts';
 import { configProblem, usageProblem } from './problem.ts';

@@ -1,4 +1,4 @@
-import { nodesKeepProtocol, splitCode } from '@quorate/interface/internal';
+import { nodesKeepProtocol, splitCode } from '@quorate/runtime/internal';
 import type { ProtocolRequest } from '../api/protocol-request.ts';
 import type { HttpBackupOptions } from '../backup/http-download.ts';
 import { CommandError } from '../offline/command-error.ts';

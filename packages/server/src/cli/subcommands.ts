@@ -1,4 +1,4 @@
-import { nearest } from '@quorate/interface/internal';
+import { nearest } from '@quorate/interface';
 import { flagHelp } from './flag-help.ts';
 import type { FlagDefinition } from './flag-table.ts';
 import { type GivenFlags, parseFlagsWith } from './parse-flags.ts';

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from 'node:fs';
-import { checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames } from '@quorate/interface';
 import { decodeFile, notUtf8 } from './decode-file.ts';
 
 /** The content of a text file, or why it cannot be read. `bad` continues a sentence that begins with the file's name. */

@@ -2,7 +2,7 @@ import { isWildcard, memberOptionRules, parseMemberUrl, resolveMemberOptions } f
 import type { Definition, MemberDefaults } from '@quorate/member/internal';
 import type * as portable from '@quorate/member';
 import type { CoreKind, Host, OptionRule, OptionRules, Stamp, Storage, Transport } from '@quorate/interface';
-import { absolutePath } from '@quorate/storage-file/internal';
+import { absolutePath } from '@quorate/storage-file';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import { defaultDirectory } from '../bootstrap/data-directory.ts';
 import type { CurveOptions } from '../flags/member-flags.ts';

@@ -1,11 +1,11 @@
 import { isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, Transport } from '@quorate/interface';
+import { advised } from '@quorate/runtime/internal';
 import * as assembly from '@quorate/member/internal';
 import { peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/internal';
 import type { Platform, UrlRules } from '@quorate/member/internal';
 import { clientLinkBounds, linkBounds } from '@quorate/replica';
 import { preferenceProblems } from '@quorate/replica/internal';
-import { advised } from '@quorate/interface/internal';
 import { loadTransport } from '../bootstrap/load-parts.ts';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { orThrow } from '../offline/command-error.ts';

@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 import { nodeHost } from '@quorate/host/node';
-import { defaultElectionTimeoutMs, scaledWaitMs } from '@quorate/interface/internal';
+import { defaultElectionTimeoutMs, scaledWaitMs } from '@quorate/runtime/internal';
 import type * as portable from '@quorate/member';
 import { holdingParts, startMember } from '@quorate/member/internal';
 import { defaultReplicaLimits } from '@quorate/replica';

@@ -1,4 +1,4 @@
-import { withAdvice } from '@quorate/interface/internal';
+import { withAdvice } from '@quorate/runtime/internal';
 import { errorOf, failureIn } from '@quorate/member/internal';
 
 const sharing = {

@@ -1,4 +1,4 @@
-import { textOf } from '@quorate/interface/internal';
+import { textOf } from '@quorate/runtime/internal';
 import { Certificates } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { FlagDefinition, FlagValue } from '../cli/flag-table.ts';

@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { checkOptionNames } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
 import type { TlsOptions } from '@quorate/transport-tcp';
 import type { Logger } from '../observability/logger.ts';
 import type { ServiceListener } from '../service/service-definition.ts';

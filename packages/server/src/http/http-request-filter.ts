@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import type { TLSSocket } from 'node:tls';
-import { checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames } from '@quorate/interface';
 import type { HttpRequest, HttpResponse } from './http-messages.ts';
 import { isLoopback } from '@quorate/member/internal';
 

@@ -1,7 +1,6 @@
 import { lookup } from 'node:dns';
 import type { Server } from 'node:net';
-import { ConsensusError, failure } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames, ConsensusError, failure } from '@quorate/interface';
 import { createWarningLog, listenFailure, openPorts, resolveWith } from '@quorate/links';
 import type { PortOpener, TcpAddress } from '@quorate/links';
 import { acceptTls, Certificates } from '@quorate/transport-tcp';

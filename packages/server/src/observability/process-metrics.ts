@@ -1,6 +1,6 @@
 import type { NodeHost } from '@quorate/host/node';
 import type { Host } from '@quorate/interface';
-import { checkListenerOptionNames } from '@quorate/interface/internal';
+import { checkListenerOptionNames } from '@quorate/runtime/internal';
 import { createMetrics, gauge } from '@quorate/member/internal';
 import type { MetricSample } from '@quorate/member/internal';
 import { processMemory } from '../service/process-memory.ts';

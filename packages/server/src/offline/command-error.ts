@@ -1,6 +1,6 @@
-import { isFailure } from '@quorate/interface';
+import { heldFileAdvice, isFailure, mayBeHeld } from '@quorate/interface';
 import type { ExitCode, Failure } from '@quorate/interface';
-import { advised, heldFileAdvice, isError, mayBeHeld } from '@quorate/interface/internal';
+import { advised, isError } from '@quorate/runtime/internal';
 import type { Problem } from '../cli/problem.ts';
 import { writableFolderAdvice } from './writable-folder.ts';
 

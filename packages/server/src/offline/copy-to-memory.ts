@@ -1,7 +1,16 @@
-import { at, failure, isFailure, lastOf } from '@quorate/interface';
-import type { EntryBatch, ExpectedIdentity, Failure, Host, Journal, Recovered } from '@quorate/interface';
-import type { SnapshotMeta, SnapshotStore, SnapshotWriter, Storage } from '@quorate/interface';
-import { isCheckpointId } from '@quorate/interface/internal';
+import { at, failure, isCheckpointId, isFailure, lastOf } from '@quorate/interface';
+import type {
+  EntryBatch,
+  ExpectedIdentity,
+  Failure,
+  Host,
+  Journal,
+  Recovered,
+  SnapshotMeta,
+  SnapshotStore,
+  SnapshotWriter,
+  Storage,
+} from '@quorate/interface';
 import { withOpenStorage } from '@quorate/member/internal';
 import { memoryStorage } from '@quorate/storage-memory';
 import { failureOf, must } from '../service/start-failures.ts';

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { failure, isFailure } from '@quorate/interface';
 import type { DurableContext, DurableState, Failure, SnapshotReader, StateMachine } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { splitCode } from '@quorate/runtime/internal';
 import { engineResult } from '@quorate/member/internal';
 import type { OpenedEngine } from '@quorate/member/internal';
 import { snapshotChunks } from '../backup/backup-format.ts';

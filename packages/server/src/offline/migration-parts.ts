@@ -1,6 +1,6 @@
 import { constants, promises as files } from 'node:fs';
 import type { SecureContext } from 'node:tls';
-import { textOf } from '@quorate/interface/internal';
+import { textOf } from '@quorate/runtime/internal';
 import { Certificates } from '@quorate/transport-tcp';
 import type { FlagValues } from '../cli/flag-values.ts';
 import { readTextFile } from '../cli/text-file.ts';

@@ -11,8 +11,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { directorySyncFlags, lacksDirectorySync } from '@quorate/interface/internal';
-import { removeTemporary, retryWhileHeld } from '@quorate/storage-file/internal';
+import { directorySyncFlags, lacksDirectorySync } from '@quorate/interface';
+import { removeTemporary, retryWhileHeld } from '@quorate/storage-file';
 import { CommandError } from './command-error.ts';
 import { onInterruption } from './interruption.ts';
 

@@ -1,4 +1,4 @@
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { protocolsRule } from '@quorate/member/internal';
 import { resolveLimits } from '@quorate/replica/internal';
 import { protocolNames, storageNames, transportNames } from '../bootstrap/load-parts.ts';

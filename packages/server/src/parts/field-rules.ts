@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
-import { isRecord, nearest } from '@quorate/interface/internal';
+import { nearest } from '@quorate/interface';
+import { isRecord } from '@quorate/runtime/internal';
 
 type Fields = Readonly<Record<string, unknown>>;
 

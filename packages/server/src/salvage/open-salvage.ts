@@ -49,7 +49,7 @@ async function salvage(
   const timing = { heartbeatMs: 100, electionTimeoutMs: 1000 };
   const cores = core === undefined ? await Promise.all(protocolNames.map((name) => builtInCore(name, timing))) : [core];
   const { fileSharedStorage } = await import('@quorate/storage-file');
-  const { overlayDisk } = await import('@quorate/storage-file/internal');
+  const { overlayDisk } = await import('@quorate/storage-file');
   const host = nodeHost();
   const repairs: string[] = [];
   const survivors = directories.map((directory) => {

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { closeSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Spill } from '@quorate/shards/internal';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 import { CommandError } from '../offline/command-error.ts';
 
 /** Opens a temporary file in `folder`. It has no name, so that not even a killed process leaves records behind. */

@@ -1,7 +1,8 @@
 import { constants } from 'node:os';
 import { failure, invariant, isFailure } from '@quorate/interface';
-import type { NodeEvent } from '@quorate/groups';
 import type { Failure, MemberId, Storage, Transport } from '@quorate/interface';
+import { advised, factOf } from '@quorate/runtime/internal';
+import type { NodeEvent } from '@quorate/groups';
 import { clientLinkBounds, linkBounds } from '@quorate/replica';
 import { limitMemory, memberName, memoryGateOf } from '@quorate/replica/internal';
 import type { Replica, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
@@ -26,7 +27,6 @@ import { openMetricsListener } from '../observability/metrics-listener.ts';
 import { watchServiceCertificates } from '../observability/service-certificates.ts';
 import { nodeHost } from '@quorate/host/node';
 import type { NodeHost } from '@quorate/host/node';
-import { advised, factOf } from '@quorate/interface/internal';
 import { watchProcess } from './process-events.ts';
 import { notifySystemd } from './notify-systemd.ts';
 import { readyLine } from './ready-line.ts';

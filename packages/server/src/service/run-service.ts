@@ -1,6 +1,6 @@
 import { resolveOptions } from '@quorate/interface';
+import { absolutePath } from '@quorate/storage-file';
 import { usage as usageError } from '@quorate/member/internal';
-import { absolutePath } from '@quorate/storage-file/internal';
 import { backupCommands } from '../backup/backup-commands.ts';
 import { flagHelp, memberNotes } from '../cli/flag-help.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';

@@ -2,7 +2,7 @@ import type { NodeEvent } from '@quorate/groups';
 import type { DirectoryParts } from '@quorate/groups/assembly';
 import { failure, invariant } from '@quorate/interface';
 import type { ExitCode, Failure, Host, SharedStorage, Transport } from '@quorate/interface';
-import { splitCode } from '@quorate/interface/internal';
+import { splitCode } from '@quorate/runtime/internal';
 import { resolveShardNodeOptions, startShardNode } from '@quorate/shards/internal';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';

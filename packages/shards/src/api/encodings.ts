@@ -1,5 +1,5 @@
-import { argumentError, decodeText, encodeText } from '@quorate/interface';
-import { checkBytes, describeValue } from '@quorate/interface/internal';
+import { argumentError, decodeText, describeValue, encodeText } from '@quorate/interface';
+import { checkBytes } from '@quorate/runtime/internal';
 import { encodeCommand } from '@quorate/member/internal';
 import { notApplied } from '../errors.ts';
 import { bytesOf, keyOf } from '../keys.ts';

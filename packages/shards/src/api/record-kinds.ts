@@ -1,6 +1,6 @@
-import { decodeText, encodeText, isBytes } from '@quorate/interface';
-import { describeValue, isPromise } from '@quorate/interface/internal';
+import { decodeText, describeValue, encodeText, isBytes } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import { isPromise } from '@quorate/runtime/internal';
 import { plainProblem } from '@quorate/member/internal';
 import { endOfKeys } from '../keys.ts';
 import type { Key } from '../keys.ts';

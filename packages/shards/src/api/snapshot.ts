@@ -1,5 +1,4 @@
-import { argumentError, at } from '@quorate/interface';
-import { checkOptionNames, describeValue } from '@quorate/interface/internal';
+import { argumentError, at, checkOptionNames, describeValue } from '@quorate/interface';
 import { anyValue, consistencyOf, untilOf } from '@quorate/groups/internal';
 import type { Closable } from '@quorate/member';
 import { closable } from '@quorate/member/internal';

@@ -1,11 +1,11 @@
-import { argumentError } from '@quorate/interface';
-import { checkOptionNames, describeValue } from '@quorate/interface/internal';
+import { argumentError, checkOptionNames, describeValue } from '@quorate/interface';
 import type { OptionRule } from '@quorate/interface';
 import type { GroupReadOptions, Placement } from '@quorate/groups';
 import { anyValue, consistencyOf, isName, resolvePlacement, untilOf } from '@quorate/groups/internal';
 import type { SpaceRecord } from '@quorate/groups/assembly';
 import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
+import { callOptionNames } from '@quorate/runtime/internal';
 import { finalError, notApplied } from '../errors.ts';
 import type { Shards } from '../start-shards.ts';
 import { checkOptions } from './check-options.ts';
@@ -127,7 +127,7 @@ export function spaceCalls(shards: Shards, kinds: RecordKinds): SpaceCalls {
     listSpaces: async (options) =>
       (
         await toPromise<SpaceRecord[]>(
-          (done) => admin.list(untilOf(node, checkOptionNames('listSpaces', options)), done),
+          (done) => admin.list(untilOf(node, checkOptionNames('listSpaces', options, callOptionNames)), done),
           false,
           options,
         )

@@ -1,4 +1,5 @@
-import { callOptionNames, checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames } from '@quorate/interface';
+import { callOptionNames } from '@quorate/runtime/internal';
 import type { GroupReadOptions, Placement } from '@quorate/groups';
 import { anyValue, consistencyOf, resolvePlacement, untilOf } from '@quorate/groups/internal';
 import { toPromise } from '@quorate/replica/internal';
@@ -128,7 +129,7 @@ export function spaceHandle(owner: StepOwner): Space<unknown> {
     partitions: async (options) =>
       partitionInfosOf(
         await toPromise<PartitionReport[]>(
-          (done) => admin.partitions(id, untilOf(node, checkOptionNames('partitions', options)), done),
+          (done) => admin.partitions(id, untilOf(node, checkOptionNames('partitions', options, callOptionNames)), done),
           false,
           options,
         ),

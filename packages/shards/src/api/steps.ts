@@ -1,10 +1,10 @@
-import { argumentError, at, ConsensusError, decodeText } from '@quorate/interface';
-import { checkOptionNames, describeValue } from '@quorate/interface/internal';
+import { argumentError, at, checkOptionNames, ConsensusError, decodeText, describeValue } from '@quorate/interface';
 import { untilOf } from '@quorate/groups/internal';
 import type { SpaceId, Until } from '@quorate/groups/assembly';
 import { defaultReplicaLimits } from '@quorate/replica';
 import { toPromise } from '@quorate/replica/internal';
 import type { CallOptions } from '@quorate/replica';
+import { callOptionNames } from '@quorate/runtime/internal';
 import { notApplied } from '../errors.ts';
 import type { StepResult } from '../format/fields.ts';
 import type { StepFailure } from '../format/replies.ts';
@@ -117,13 +117,13 @@ export async function runSteps(
 }
 
 export async function transact(shards: Shards, given: unknown, options: CallOptions | undefined): Promise<unknown[]> {
-  checkOptionNames('transact', options);
+  checkOptionNames('transact', options, callOptionNames);
   const steps = checkSteps(shards, given);
   return steps.length === 0 ? [] : runSteps(shards, steps, options);
 }
 
 export async function readTogether(shards: Shards, given: unknown, options: CallOptions | undefined): Promise<unknown[]> {
-  checkOptionNames('readTogether', options);
+  checkOptionNames('readTogether', options, callOptionNames);
   const steps = checkSteps(shards, given);
   if (steps.some(({ command, ifVersion }) => command !== undefined || ifVersion !== undefined))
     throw argumentError('readTogether takes only space.key(…) without ifVersion. Pass other steps to transact.');

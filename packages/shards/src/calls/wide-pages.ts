@@ -1,4 +1,4 @@
-import { TransferSize } from '@quorate/interface/internal';
+import { TransferSize } from '@quorate/runtime/internal';
 import type { NodeContext } from '@quorate/groups/assembly';
 import type { Done } from '../errors.ts';
 import type { PageQuery } from '../format/queries.ts';

@@ -1,4 +1,4 @@
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { EngineDatabase } from './record-engine.ts';
 import type { RecordStore } from './record-store.ts';
 

@@ -1,6 +1,5 @@
-import { failure, lostNodeAdvice } from '@quorate/interface';
+import { failure, isCheckpointId, lostNodeAdvice } from '@quorate/interface';
 import type { Failure, SharedStorage } from '@quorate/interface';
-import { isCheckpointId } from '@quorate/interface/internal';
 import { decodeHead, engineKey } from '@quorate/replica/internal';
 import type { EngineDatabase } from './record-engine.ts';
 import { decodeStoredHead } from './stored-head.ts';

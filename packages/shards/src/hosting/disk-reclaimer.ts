@@ -1,4 +1,4 @@
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { HostedReplica } from '@quorate/groups/assembly';
 import type { PartitionMachine } from '../partition/partition-machine.ts';
 import type { RoutingContext } from '../routing/routing-context.ts';

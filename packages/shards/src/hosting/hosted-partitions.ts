@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { GroupId, HostedReplica } from '@quorate/groups/assembly';
 import { notApplied } from '../errors.ts';
 import { decodeQuery } from '../format/queries.ts';

@@ -1,4 +1,4 @@
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import { propose } from '@quorate/groups/internal';
 import type { RoutingContext } from '../routing/routing-context.ts';
 

@@ -1,6 +1,6 @@
-import { encodeText } from '@quorate/interface';
-import { describeValue, isError } from '@quorate/interface/internal';
+import { describeValue, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
+import { isError } from '@quorate/runtime/internal';
 import { isStackOverflow } from '@quorate/member/internal';
 import type { Work } from '../format/commands.ts';
 import { intermediateVersion } from '../format/fields.ts';

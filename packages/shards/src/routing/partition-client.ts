@@ -1,5 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import { partitionName } from '@quorate/groups/internal';
 import type { GroupId, NodeContext, Until } from '@quorate/groups/assembly';
 import { gaveUp, stopped } from '../errors.ts';

@@ -1,5 +1,5 @@
 import type { ConsensusError, MemoryUse } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { GroupId, NodeContext } from '@quorate/groups/assembly';
 import { addUse, noMemory, usedShare } from '@quorate/replica/internal';
 import { notApplied } from '../errors.ts';

@@ -1,6 +1,6 @@
 import { invariant } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
-import { Alarm, textOf } from '@quorate/interface/internal';
+import { Alarm, textOf } from '@quorate/runtime/internal';
 import type { NodeContext, Until } from '@quorate/groups/assembly';
 import type { Page } from '../calls/reads.ts';
 import { widePages } from '../calls/wide-pages.ts';

@@ -1,5 +1,5 @@
 import type { ConsensusError } from '@quorate/interface';
-import { textOf } from '@quorate/interface/internal';
+import { textOf } from '@quorate/runtime/internal';
 import { joinCallbacks, partitionName } from '@quorate/groups/internal';
 import type { GroupId, NodeContext, NodeId, SpaceRecord, Until } from '@quorate/groups/assembly';
 import { notApplied } from '../errors.ts';

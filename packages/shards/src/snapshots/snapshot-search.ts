@@ -1,5 +1,5 @@
 import type { ConsensusError } from '@quorate/interface';
-import { scaledWaitMs, textOf } from '@quorate/interface/internal';
+import { scaledWaitMs, textOf } from '@quorate/runtime/internal';
 import { catchUp, olderNodes, partitionName } from '@quorate/groups/internal';
 import type { GroupId, NodeId, SpaceId, SpaceRecord, Until } from '@quorate/groups/assembly';
 import { finalError, notApplied } from '../errors.ts';

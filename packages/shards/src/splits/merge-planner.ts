@@ -1,4 +1,4 @@
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import { isResizing, neighborsOf, propose } from '@quorate/groups/internal';
 import type { HostedReplica, PartitionRecord } from '@quorate/groups/assembly';
 import type { PartitionMachine } from '../partition/partition-machine.ts';

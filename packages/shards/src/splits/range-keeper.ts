@@ -1,4 +1,4 @@
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import { propose } from '@quorate/groups/internal';
 import type { GroupId, HostedReplica, PartitionRecord } from '@quorate/groups/assembly';
 import type { DirectoryCommand } from '@quorate/groups/internal';

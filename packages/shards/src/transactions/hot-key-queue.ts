@@ -1,6 +1,6 @@
 import { at } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import type { Until } from '@quorate/groups/assembly';
 import { gaveUp, stopped } from '../errors.ts';
 import type { Done } from '../errors.ts';

@@ -1,4 +1,4 @@
-import { Alarm } from '@quorate/interface/internal';
+import { Alarm } from '@quorate/runtime/internal';
 import { joinCallbacks } from '@quorate/groups/internal';
 import type { GroupId, HostedReplica } from '@quorate/groups/assembly';
 import type { TransactionId } from '../format/fields.ts';

@@ -6,11 +6,11 @@ import type {
   Host,
   MemberId,
   MessageCodec,
-  RuntimeMessage,
   StateMachine,
   Storage,
   Transport,
 } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import type { HealingOptions, Replica, ReplicaEvent, ReplicaLimits } from '@quorate/replica';
 
 /** The inputs from which one incarnation of a member is assembled. `life` is the number of the incarnation, starting at 1. */

@@ -1,6 +1,5 @@
-import { failure } from '@quorate/interface';
+import { failure, heldFileAdvice } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { heldFileAdvice } from '@quorate/interface/internal';
 
 /** The duration of an operation: `ms`, plus a random time of up to `spreadMs`. */
 export interface Latency {

@@ -1,6 +1,5 @@
-import { isFailure } from '@quorate/interface';
+import { HeldFileRetries, isFailure } from '@quorate/interface';
 import type { Disk, Failure, Host } from '@quorate/interface';
-import { HeldFileRetries } from '@quorate/interface/internal';
 import type { Plan } from '../plan/plan.ts';
 import { createRandomSource, drawKinds } from '../random-source.ts';
 import { diskFailure } from './disk-faults.ts';

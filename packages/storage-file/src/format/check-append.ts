@@ -1,6 +1,5 @@
-import { argumentError, at } from '@quorate/interface';
+import { argumentError, at, checkBatch } from '@quorate/interface';
 import type { Crc32, EntryBatch, Index, JournalBatch } from '@quorate/interface';
-import { checkBatch } from '@quorate/interface/internal';
 import { sizeOf } from './batch-encoder.ts';
 
 /** Recovery reads a batch with one call, which Node limits to 2 GiB. */

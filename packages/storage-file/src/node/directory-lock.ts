@@ -1,9 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import zlib from 'node:zlib';
-import { failure, isFailure } from '@quorate/interface';
+import { failure, isFailure, mayBeHeld } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { mayBeHeld } from '@quorate/interface/internal';
 import { absolutePath } from './absolute-path.ts';
 import { removeTemporary, retryWhileHeld } from './held-files.ts';
 import { hasSocket, ownerIsAlive, isDraft, openLivenessSocket, removeSocketDir } from './liveness-socket.ts';

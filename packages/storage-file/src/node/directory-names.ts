@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { directorySyncFlags, heldFilePauseMs, lacksDirectorySync } from '@quorate/interface/internal';
+import { directorySyncFlags, heldFilePauseMs, lacksDirectorySync } from '@quorate/interface';
 import type { DescriptorReserve } from './descriptor-reserve.ts';
 import { inPool } from './file-calls.ts';
 import type { FileCalls } from './file-calls.ts';

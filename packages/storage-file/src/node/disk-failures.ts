@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
-import { failure } from '@quorate/interface';
+import { failure, heldFileAdvice, mayBeHeld } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { heldFileAdvice, mayBeHeld } from '@quorate/interface/internal';
 
 interface ErrorMapping {
   readonly code: string;

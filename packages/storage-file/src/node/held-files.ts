@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { heldFilePauseMs, mayBeHeld } from '@quorate/interface/internal';
+import { heldFilePauseMs, mayBeHeld } from '@quorate/interface';
 
 /** Repeats a call of `node:fs` for a bounded time while its file is held. The call must not include a sync. */
 export async function retryWhileHeld<Result>(call: () => Result | Promise<Result>): Promise<Result> {

@@ -1,9 +1,8 @@
 import fs from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import zlib from 'node:zlib';
-import { invariant, isFailure } from '@quorate/interface';
+import { checkOptionNames, HeldFileRetries, invariant, isFailure, mayBeHeld } from '@quorate/interface';
 import type { Crc32, Disk, Failure } from '@quorate/interface';
-import { checkOptionNames, HeldFileRetries, mayBeHeld } from '@quorate/interface/internal';
 import { absolutePath } from './absolute-path.ts';
 import { checkName } from './check-name.ts';
 import { CpuWait } from './cpu-wait.ts';

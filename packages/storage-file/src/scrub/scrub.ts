@@ -1,6 +1,5 @@
-import { isFailure } from '@quorate/interface';
+import { firstScrubDelayMs, isFailure } from '@quorate/interface';
 import type { Disk, Failure, ScrubEvent } from '@quorate/interface';
-import { firstScrubDelayMs } from '@quorate/interface/internal';
 import { loop } from '../io/loop.ts';
 import type { Done } from '../io/whole-file.ts';
 import type { JournalContext } from '../journal/segment.ts';

@@ -1,6 +1,5 @@
-import { isFailure, lostData } from '@quorate/interface';
+import { isCheckpointId, isFailure, lostData } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
-import { isCheckpointId } from '@quorate/interface/internal';
 import { headerBytes } from '../format/batch-format.ts';
 import { loop } from '../io/loop.ts';
 import type { Done } from '../io/whole-file.ts';

@@ -1,4 +1,4 @@
-import { at, failure, invariant, isFailure, lastOf, payloadBytes } from '@quorate/interface';
+import { at, checkChunk, failure, invariant, isFailure, lastOf, payloadBytes } from '@quorate/interface';
 import type {
   Crc32,
   EntryBatch,
@@ -10,7 +10,6 @@ import type {
   Recovered,
   StoredReplica,
 } from '@quorate/interface';
-import { checkChunk } from '@quorate/interface/internal';
 import { sizeOf } from '../format/batch-encoder.ts';
 import type { BatchLocation } from '../format/batch-encoder.ts';
 import { headerBytes, sharedVersion } from '../format/batch-format.ts';

@@ -1,6 +1,5 @@
-import { isFailure, lostData } from '@quorate/interface';
+import { isCheckpointId, isFailure, isOwnSnapshotId, lostData } from '@quorate/interface';
 import type { Failure, Host, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
-import { isCheckpointId, isOwnSnapshotId } from '@quorate/interface/internal';
 import { inOrder } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';

@@ -1,6 +1,5 @@
-import { failure, isFailure, joinCrc32 } from '@quorate/interface';
+import { checkSnapshotMeta, failure, isFailure, isOwnSnapshotId, joinCrc32 } from '@quorate/interface';
 import type { Disk, Failure, MemberId, SnapshotMeta, SnapshotStore, SnapshotWriter } from '@quorate/interface';
-import { checkSnapshotMeta, isOwnSnapshotId } from '@quorate/interface/internal';
 import { inOrder, loop } from '../io/loop.ts';
 import { listFolder } from '../io/whole-file.ts';
 import type { Done } from '../io/whole-file.ts';

@@ -1,6 +1,5 @@
-import { failure, invariant, isFailure, joinCrc32 } from '@quorate/interface';
+import { checkChunk, failure, invariant, isFailure, joinCrc32 } from '@quorate/interface';
 import type { Failure, SnapshotMeta, SnapshotWriter } from '@quorate/interface';
-import { checkChunk } from '@quorate/interface/internal';
 import { inOrder, loop } from '../io/loop.ts';
 import { blockBytes, encodeTrailer, snapshotPath } from './snapshot-file.ts';
 import type { SnapshotContext } from './snapshot-file.ts';

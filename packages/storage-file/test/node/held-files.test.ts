@@ -5,7 +5,7 @@ import type { Disk } from '@quorate/interface';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { refuse, scanner } from '../../../../tests/support/refuse-files.ts';
 import { nodeDisk } from '../../src/index.ts';
-import { removeTemporary } from '../../src/internal.ts';
+import { removeTemporary } from '../../src/index.ts';
 import { replaceLockFile } from '../../src/node/lock-file.ts';
 import { needsLease } from '../../src/node/lock-lease.ts';
 

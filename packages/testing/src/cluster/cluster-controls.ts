@@ -1,5 +1,5 @@
-import { ConsensusError } from '@quorate/interface';
-import { checkCallback, checkMilliseconds, checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames, ConsensusError } from '@quorate/interface';
+import { checkCallback, checkMilliseconds } from '@quorate/runtime/internal';
 import type { SimMachines } from '@quorate/simulator';
 import type { MachinesWithVolumes, TimeDriver } from '@quorate/simulator/internal';
 import type { RealEngines } from '../engines/real-engines.ts';

@@ -1,5 +1,4 @@
-import { crc32 } from '@quorate/interface';
-import { checkOptionNames } from '@quorate/interface/internal';
+import { checkOptionNames, crc32 } from '@quorate/interface';
 import { connect } from '@quorate/member';
 import type { ConnectOptions, Member, Queries, QueryCalls, StateDefinition, StateMember } from '@quorate/member';
 import { closable } from '@quorate/member/internal';

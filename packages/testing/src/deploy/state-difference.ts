@@ -1,4 +1,4 @@
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { firstDifference } from '../fuzz/failure/value-text.ts';
 
 /**

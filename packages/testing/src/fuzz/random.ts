@@ -1,6 +1,6 @@
-import type { Random } from '@quorate/interface/internal';
+import type { Random } from '@quorate/runtime/internal';
 
-export { type Random, randomOf } from '@quorate/interface/internal';
+export { type Random, randomOf } from '@quorate/runtime/internal';
 
 /** Runs a function while `Math.random` draws from `random`. */
 export function withMathRandom<Result>(random: Random, run: () => Result): Result {

@@ -1,7 +1,8 @@
 import { crc32 } from 'node:zlib';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { durableStateMachine } from '@quorate/interface';
-import type { DurableState, RuntimeMessage } from '@quorate/interface';
+import type { DurableState } from '@quorate/interface';
+import type { RuntimeMessage } from '@quorate/runtime';
 import { openMember } from '@quorate/member';
 import { createMachines } from '@quorate/simulator';
 import { TimeDriver } from '@quorate/simulator/internal';

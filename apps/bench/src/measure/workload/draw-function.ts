@@ -1,4 +1,4 @@
-import { randomOf } from '@quorate/interface/internal';
+import { randomOf } from '@quorate/runtime/internal';
 import type { DrawArguments } from '../../config/bench-config.ts';
 import { Fault } from '../faults.ts';
 

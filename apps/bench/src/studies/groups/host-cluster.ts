@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { at } from '@quorate/interface';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 import type { Closable } from '../../measure/child-processes.ts';
 import { RequestChild } from '../../measure/child/request-child.ts';
 import type { Footprint, Outage, Usage } from '../../report/result/many-groups.ts';

@@ -5,7 +5,7 @@ import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTerminationSignal } from '@quorate/server/internal';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 
 /** Tells a command that it already runs under the launcher. */
 const marker = 'QUORATE_SYNCS_ARE_DELAYED';

@@ -2,7 +2,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { at } from '@quorate/interface';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 import type { SystemDescription, WorkloadDescription } from '../../config/describe-config.ts';
 import type { RemoteHost } from '../../hosts/remote-host.ts';
 import type { BenchRun } from '../../measure/bench-run.ts';

@@ -2,7 +2,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 import { freePorts } from './free-ports.ts';
 import { type ClusterPlan, memberFlags, type MemberPlan, type MemberProcess, spawnMember } from './member-process.ts';
 

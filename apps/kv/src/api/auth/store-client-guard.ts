@@ -1,7 +1,8 @@
 import { callbackify } from 'node:util';
 import { UserRequest } from '@quorate/codec-protobuf/etcd';
 import { ConsensusError } from '@quorate/interface';
-import type { ClientCredentials, ConsensusErrorCode } from '@quorate/interface';
+import type { ConsensusErrorCode } from '@quorate/interface';
+import type { ClientCredentials } from '@quorate/runtime';
 import type { ClientAccess, ClientGuard, ClientPeer } from '@quorate/replica';
 import { Code, RpcError } from '../../grpc/rpc-status.ts';
 import { checkNativeRequest } from '../../space/admit-native.ts';

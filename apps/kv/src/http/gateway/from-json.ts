@@ -1,6 +1,6 @@
 import { createWriter, etcdSchema, writeInt64Big } from '@quorate/codec-protobuf/etcd';
 import type { FieldSchema, ProtobufWriter } from '@quorate/codec-protobuf/etcd';
-import { isRecord } from '@quorate/interface/internal';
+import { isRecord } from '@quorate/runtime/internal';
 import { badRequest } from './json-values.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { majority } from '@quorate/interface/internal';
+import { majority } from '@quorate/runtime/internal';
 import type { NodeId } from '../../identifiers.ts';
 import type { Placement } from '../placement.ts';
 import { canHold, capacity, domainKey, failureDomains, isInRegions, runs } from '../requirements.ts';

@@ -1,6 +1,6 @@
 import { decodeText } from '@quorate/interface';
 import type { Stamp, StateMachine } from '@quorate/interface';
-import { isPromise } from '@quorate/interface/internal';
+import { isPromise } from '@quorate/runtime/internal';
 import type { PatchedState } from '../mutations/patched-state.ts';
 import type { Output, StateDefinition } from '../state-definition.ts';
 import { maxListItems, maxObjectKeys, tooManyItems, tooManyKeys } from '../state-limits.ts';

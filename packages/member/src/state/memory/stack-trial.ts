@@ -1,4 +1,4 @@
-import { isError } from '@quorate/interface/internal';
+import { isError } from '@quorate/runtime/internal';
 
 /** An input of this size can come close to the end of the stack by being spread into arguments, or by its nesting. */
 const largeInputBytes = 2048;

@@ -1,4 +1,4 @@
-import type { Thrown } from '@quorate/interface/internal';
+import type { Thrown } from '@quorate/runtime/internal';
 
 /** The part of an answer that tells a mutation which has changed nothing from an `apply` that has thrown halfway. */
 export interface Refusal {

@@ -1,6 +1,6 @@
 import { argumentError, encodeText } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
-import { fieldsOf, isError, isPromise } from '@quorate/interface/internal';
+import { fieldsOf, isError, isPromise } from '@quorate/runtime/internal';
 import type { CallMeter } from '../memory/call-meter.ts';
 import { plainSize } from '../memory/plain-size.ts';
 import { isStackOverflow } from '../memory/stack-trial.ts';

@@ -1,5 +1,5 @@
 import { at } from '@quorate/interface';
-import { isPromise } from '@quorate/interface/internal';
+import { isPromise } from '@quorate/runtime/internal';
 import type { TrialResult, TrialStep, UpgradeRoom } from '@quorate/replica/internal';
 import { stateWeight } from '../memory/plain-size.ts';
 import { directStore, isContainer } from '../mutations/patches/store.ts';

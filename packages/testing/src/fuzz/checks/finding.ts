@@ -1,4 +1,4 @@
-import { isPromise } from '@quorate/interface/internal';
+import { isPromise } from '@quorate/runtime/internal';
 import type { InvariantName } from '@quorate/simulator';
 
 /** A failed check. It is thrown inside the checks, and becomes a violation of the run. */

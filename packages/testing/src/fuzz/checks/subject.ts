@@ -1,5 +1,4 @@
-import { argumentError, decodeText, isBytes } from '@quorate/interface';
-import { describeValue } from '@quorate/interface/internal';
+import { argumentError, decodeText, describeValue, isBytes } from '@quorate/interface';
 import type { ConsensusError, StateMachine } from '@quorate/interface';
 import type { StateDefinition } from '@quorate/member';
 import { decodeReply, encodeCommand, encodeWorkloadQuery, isQueryRefused, plainMachine } from '@quorate/member/internal';

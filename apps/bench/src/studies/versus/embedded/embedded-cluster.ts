@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { removeTemporary } from '@quorate/storage-file/internal';
+import { removeTemporary } from '@quorate/storage-file';
 import type { Closable } from '../../../measure/child-processes.ts';
 import type { Slice } from '../../../report/result/scorecard.ts';
 import { freePorts } from '../../../systems/processes/free-ports.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { advised, factOf, withAdvice } from '../../src/advice/advised.ts';
-import { failure, lostData, lostDataAdvice } from '../../src/errors.ts';
+import { failure, lostData, lostDataAdvice } from '@quorate/interface';
 
 const lost = lostData('E_JOURNAL_CORRUPT', '/srv/my--data-dir is corrupt.');
 

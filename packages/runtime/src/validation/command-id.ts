@@ -1,5 +1,4 @@
-import { encodeText } from '../encoding/text.ts';
-import { argumentError, describeValue } from './arguments.ts';
+import { argumentError, describeValue, encodeText } from '@quorate/interface';
 
 /** The maximum length of a command's id in UTF-8. It is part of the log format. */
 export const maxIdBytes = 128;

@@ -1,6 +1,4 @@
-import type { Host } from '../host.ts';
-import type { LinkId } from '../identifiers.ts';
-import type { Transport } from '../network/transport.ts';
+import type { Host, LinkId, Transport } from '@quorate/interface';
 import { encodeHeader, flags, fragmentType, type Stamp } from './format.ts';
 import { SendWindow } from './send-window.ts';
 

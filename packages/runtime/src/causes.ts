@@ -1,5 +1,5 @@
 import { textOf } from './advice/split-code.ts';
-import type { ConsensusError } from './errors.ts';
+import type { ConsensusError } from '@quorate/interface';
 
 /** The name, the message and the JSON fields of an exception. */
 export type Thrown = Readonly<Record<string, unknown>>;

@@ -1,11 +1,15 @@
-import type { QuorumSizes } from '../core/quorum-sizes.ts';
-import type { ConsensusErrorCode } from '../errors.ts';
-import type { IncarnationHistory } from '../storage/incarnations.ts';
-import type { MachineName } from '../storage/machine-name.ts';
-import type { MemberFeatures } from './member-features.ts';
+import type {
+  ConsensusErrorCode,
+  Consistency,
+  IncarnationHistory,
+  Index,
+  MachineName,
+  MemberFeatures,
+  MemberId,
+  MemoryUse,
+  QuorumSizes,
+} from '@quorate/interface';
 import type { MembershipMessage, Presence } from './membership-messages.ts';
-import type { Index, MemberId } from '../identifiers.ts';
-import type { MemoryUse } from '../state-machine.ts';
 import type { StateCheck, StateRepair } from './state-messages.ts';
 
 /**
@@ -327,12 +331,6 @@ export interface ClientResults {
   /** The id of the cluster's history, once on each link, because the members may agree on it after the hello. */
   readonly history?: string;
 }
-
-/**
- * The consistency of a read. A `linearizable` read sees every operation that completed before it began. A `local` read sees
- * whatever the serving member has applied, which may be stale; etcd calls this serializable.
- */
-export type Consistency = 'linearizable' | 'local';
 
 /** The cluster time that the sender has counted up to since the entry with this ordinal. A leader that receives it records the time. */
 export interface ClockReading {

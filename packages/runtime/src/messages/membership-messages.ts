@@ -1,5 +1,4 @@
-import type { ConsensusErrorCode } from '../errors.ts';
-import type { Index, MemberId } from '../identifiers.ts';
+import type { ConsensusErrorCode, Index, MemberId } from '@quorate/interface';
 
 /**
  * The messages that replicas exchange for membership changes. They are sent only to members whose hello includes a {@link

@@ -1,4 +1,4 @@
-import { getU32, putU32 } from '../network/frame.ts';
+import { getU32, putU32 } from '@quorate/interface';
 
 // Fragments and receipts begin with 20 bytes: the type, the flags, two zero bytes, and the four fields of `Stamp` (u32, little-endian).
 // No frame of a member, node or client begins with one of these types.

@@ -1,16 +1,17 @@
-import type { Lane } from '../core/effects.ts';
-import type { Host } from '../host.ts';
-import type { LinkId, MemberId } from '../identifiers.ts';
 import type {
+  Host,
+  Lane,
+  LinkId,
   LinkKind,
   LinkProgress,
   LinkRemote,
+  MemberId,
   Transport,
   TransportExposure,
   TransportFailure,
   TransportHandlers,
   TransportPeer,
-} from '../network/transport.ts';
+} from '@quorate/interface';
 import { elapsedMs, encodeHeader, flags, fragmentType, headerBytes, minFragmentBytes, readStamp, receiptType } from './format.ts';
 import { PacedSender } from './paced-sender.ts';
 import { noticeableMs, Reassembly } from './reassembly.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasQuorum } from '../../src/core/voters-needed.ts';
+import { hasQuorum } from '../src/voters-needed.ts';
 
 const fixed = { abilities: { failover: false } };
 

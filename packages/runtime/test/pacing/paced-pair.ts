@@ -1,4 +1,4 @@
-import type { Lane, Transport, TransportHandlers } from '../../src/index.ts';
+import type { Lane, Transport, TransportHandlers } from '@quorate/interface';
 import { PacedTransport, type PacingOptions } from '../../src/pacing/paced-transport.ts';
 
 /** Two paced ends of one ordered link with an unlimited buffer, in virtual time. */

@@ -1,5 +1,4 @@
-import type { MemberId } from '../identifiers.ts';
-import type { CoreKind } from './core.ts';
+import type { CoreKind, MemberId } from '@quorate/interface';
 
 /** The size of the smallest majority. */
 export function majority(voters: number): number {

@@ -1,4 +1,4 @@
-import type { Host } from './host.ts';
+import type { Host } from '@quorate/interface';
 
 /** A timer that runs its callback once, at the earliest of the times that it was set to. */
 export class Alarm {

@@ -1,5 +1,5 @@
-import { failure } from '../errors.ts';
-import type { Failure, FailureReason } from '../errors.ts';
+import { failure } from '@quorate/interface';
+import type { Failure, FailureReason } from '@quorate/interface';
 import { adviceFor } from './member-advice.ts';
 import type { Advice, Audience } from './member-advice.ts';
 

@@ -1,4 +1,4 @@
-import type { Index, MemberId } from '../identifiers.ts';
+import type { Index, MemberId } from '@quorate/interface';
 
 /** A step of a comparison of states, between the leader and a member that announces the feature. */
 export interface StateCheck {
