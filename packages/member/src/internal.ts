@@ -5,7 +5,7 @@ export { memberSamples } from './member-samples.ts';
 export { withRepairAdvice } from './repair/repair-options.ts';
 export { changeSamples, repairSamples } from './repair/repair-samples.ts';
 export type { SelfRepair } from './repair/self-repair.ts';
-export { MemberStart } from './bootstrap/member-start.ts';
+export { MemberStart, type StartOptions } from './bootstrap/member-start.ts';
 export { imposeState } from './operator-calls.ts';
 export { isStackOverflow, tryWithLessStack } from './state/memory/stack-trial.ts';
 export { reportIgnoredOptions } from './options/ignored-options.ts';
@@ -20,11 +20,14 @@ export {
   readyMadePart,
   type Definition,
   type MemberDefaults,
+  memberDefaults,
   memberOptionRules,
   resolveDefinition,
   resolveMemberOptions,
 } from './options/member-options.ts';
-export { protocolsOf, codecOf, type Platform, startMember } from './start-member.ts';
+export { codecOf, protocolsOf } from './options/protocol-options.ts';
+export type { Platform } from './bootstrap/program.ts';
+export { startMember } from './start-member.ts';
 export { callEngine } from './engine/call-engine.ts';
 export { engineResult } from './engine/engine-result.ts';
 export { engineSamples } from './engine/engine-samples.ts';

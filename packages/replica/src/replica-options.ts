@@ -15,7 +15,7 @@ import type {
   Transport,
 } from '@quorate/interface';
 import type { RuntimeMessage } from '@quorate/runtime';
-import { scaledWaitMs } from '@quorate/runtime/internal';
+import { defaultGraceMs } from '@quorate/runtime/internal';
 import type { ClientGuard } from './clients/client-guard.ts';
 import { machineProblems } from './apply/machine-problems.ts';
 import { announcedRules, preferenceProblems } from './membership/announced-options.ts';
@@ -135,7 +135,7 @@ export interface ReplicaOptions<M> {
   readonly featureObstacle?: ((feature: string) => string | undefined) | undefined;
   /**
    * How long a starting member waits for peers that may know that its data directory is stale. It stops waiting once all peers
-   * have connected. Choose about an election timeout. Default: the core's election timeout, but at least 1 000 ms.
+   * have connected. Default: the core's election timeout, but at least 1 000 ms.
    */
   readonly graceMs?: number;
   /**
@@ -223,7 +223,7 @@ export interface ResolvedOptions<M> extends ReplicaOptions<M> {
 export function resolveReplicaOptions<M>(options: ReplicaOptions<M>): ResolvedOptions<M> {
   const timeoutMs = (options.core as CoreKind<M> | undefined)?.electionTimeoutMs;
   const limits = { options: limitRules(timedLimits(derivedLimits(options.limits), timeoutMs)) };
-  const defaults = { ...table.defaults, graceMs: scaledWaitMs(1000, timeoutMs), limits: limits.options.defaults };
+  const defaults = { ...table.defaults, graceMs: defaultGraceMs(timeoutMs), limits: limits.options.defaults };
   const fitting = { ...table, defaults, rules: { ...table.rules, limits } };
   const resolved = resolveOptions(fitting as unknown as OptionTable<ResolvedOptions<M>>, options as Partial<ResolvedOptions<M>>);
   // The limits are read in every turn, and only a copy has fast properties in V8.

@@ -12,7 +12,7 @@ export { ShortTimeout } from './pacing/short-timeout.ts';
 export { TransferSize } from './pacing/transfer-size.ts';
 export { type PoolProbe, poolProbeKey } from './pool-probe.ts';
 export { type Random, randomOf } from './random.ts';
-export { defaultElectionTimeoutMs, scaledWaitMs } from './timeouts.ts';
+export { defaultElectionTimeoutMs, defaultGraceMs, defaultTimers, scaledWaitMs } from './timeouts.ts';
 export { isError, isPromise } from './validation/any-realm.ts';
 export {
   checkBytes,

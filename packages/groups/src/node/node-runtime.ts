@@ -3,6 +3,7 @@ import type { Failure } from '@quorate/interface';
 import { shareResources } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
 import { type RepairCheck, shareMeter } from '@quorate/replica/internal';
+import { defaultElectionTimeoutMs, defaultGraceMs } from '@quorate/runtime/internal';
 import { Admin } from '../admin/admin.ts';
 import { NodeRequests } from '../calls/node-requests.ts';
 import { Router } from '../calls/router.ts';
@@ -60,7 +61,7 @@ class Runtime implements NodeRuntime {
 
   constructor(options: NodeRuntimeOptions) {
     const { storage, transport } = options;
-    const electionTimeoutMs = options.electionTimeoutMs ?? options.core.electionTimeoutMs ?? 1000;
+    const electionTimeoutMs = options.electionTimeoutMs ?? options.core.electionTimeoutMs ?? defaultElectionTimeoutMs;
     const loop = new NodeLoop(options.host, { network: () => this.network.flush(), journal: () => storage.flush() });
     const { host } = loop;
     const requestFlush = (): void => loop.request();
@@ -142,7 +143,7 @@ class Runtime implements NodeRuntime {
    * nobody. Without a directory quorum they start after two election timeouts. The check for a stale data directory is over by then.
    */
   private openReplicasWhenCurrent({ host, directoryReplica, replicas }: NodeContext): void {
-    const timer = host.at(host.monotonicMs() + 2 * Math.max(1000, this.electionTimeoutMs), () => replicas.open());
+    const timer = host.at(host.monotonicMs() + 2 * defaultGraceMs(this.electionTimeoutMs), () => replicas.open());
     this.tasks.push({ stop: () => timer.cancel() });
     const open = (error?: unknown): void => {
       if (error !== undefined) return;

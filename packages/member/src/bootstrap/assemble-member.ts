@@ -3,6 +3,7 @@ import { fixedTimeout } from '@quorate/failure-detector';
 import type { Failure } from '@quorate/interface';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaOptions } from '@quorate/replica';
+import { defaultGraceMs } from '@quorate/runtime/internal';
 import { forgetRepair } from '../repair/repair-record.ts';
 import type { SelfRepair } from '../repair/self-repair.ts';
 import { persistIdentity, persistNewIdentity } from './member-identity.ts';
@@ -17,15 +18,15 @@ export const defaultHealAfterMs = 300_000;
 /** The replica options that the caller of {@link assembleMember} supplies. */
 export type MemberParts<M> = Omit<
   ReplicaOptions<M>,
-  keyof MemberIdentity | 'storage' | 'runtimeCodec' | 'newDiskId' | 'newLifeId' | 'healing' | 'repairs'
+  keyof MemberIdentity | 'storage' | 'runtimeCodec' | 'newDiskId' | 'newLifeId' | 'healing' | 'repairs' | 'graceMs'
 > & { readonly selfRepair?: SelfRepair | undefined };
 
-/** The flags or options that {@link assembleMember} reads. */
+/** The options that {@link assembleMember} reads. */
 export interface MemberSettings {
   readonly electionTimeoutMs: number;
-  readonly standbys?: readonly string[];
-  readonly healAfterMs?: number;
-  readonly forceNewCluster?: boolean;
+  readonly standbys: readonly string[] | undefined;
+  readonly healAfterMs: number | undefined;
+  readonly isForced: boolean | undefined;
 }
 
 /** A member whose replica is created, but not started yet. */
@@ -45,7 +46,7 @@ export function assembleMember<M>(
   const { standbys = [], healAfterMs: afterMs = defaultHealAfterMs, electionTimeoutMs: timeoutMs } = settings;
   const diskId = newDiskId(parts.host);
   const replica: Replica = createReplica<M>({
-    graceMs: timeoutMs,
+    graceMs: defaultGraceMs(timeoutMs),
     ...parts,
     ...identity,
     history: { candidate: historyCandidateOf(diskId), known, onStored: (id) => selfRepair?.noteHistory(id) },
@@ -78,7 +79,7 @@ export function assembleMember<M>(
             replica.stop({ handOver: false, deadlineMs: 0 }, (problem) => resolve(problem ?? refusal)),
           );
         onStarted?.();
-        await persistIdentity(request, identity, settings.forceNewCluster);
+        await persistIdentity(request, identity, settings.isForced);
         const { config, history } = replica.status();
         const contradiction = contradictedList(request, identity, config);
         if (contradiction !== undefined) request.report(contradiction);

@@ -1,38 +1,26 @@
 import { isFailure, lostData } from '@quorate/interface';
-import type { CoreKind, Failure, StateMachine } from '@quorate/interface';
+import type { Failure, MessageCodec } from '@quorate/interface';
 import { defaultElectionTimeoutMs } from '@quorate/runtime/internal';
-import type { Replica } from '@quorate/replica';
+import type { Replica, ReplicaOptions } from '@quorate/replica';
 import { SelfRepair } from '../repair/self-repair.ts';
 import type { RepairSetup } from '../repair/self-repair.ts';
 import { assembleMember } from './assemble-member.ts';
-import type { AssembledMember, MemberParts, MemberSettings } from './assemble-member.ts';
+import type { AssembledMember, MemberParts } from './assemble-member.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import { identityOfSettings, resolveIdentity } from './member-identity.ts';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
 import { readStored } from './stored-member.ts';
+import { dialerOf, joinRulesOf, joinTransportOf } from '../options/join-options.ts';
+import { usage } from '../options/member-addresses.ts';
+import type { ResolvedMemberOptions } from '../options/member-options.ts';
+import { codecOf, protocolsOf } from '../options/protocol-options.ts';
+import type { Program } from './program.ts';
 
-/** What differs between the starts of an embedded member, a service, and the directory of a node. */
-export interface StartPlan<M> {
-  readonly request: IdentityRequest;
-  /** `electionTimeoutMs` counts only for a core that declares none. */
-  readonly settings: Partial<MemberSettings>;
-  readonly core: CoreKind<M>;
-  readonly protocols?: MemberParts<M>['protocols'];
-  readonly service: string;
-  /** Absent without self-repair. `examines` is for a program that cannot start again after a failure, and must find damage first. */
-  readonly repair: (Pick<RepairSetup, 'options' | 'dial' | 'check' | 'isCanceled'> & { readonly examines: boolean }) | undefined;
-  /** All URLs at which the member will listen. They are tried before a new cluster is forced. */
-  readonly listen: readonly string[];
-  /** The last chance to refuse before a new cluster is forced. */
-  checkForce?(): Promise<Failure | undefined>;
-  /** Returns a state machine, of which only the name, the version, the engine and the recovery command are used. */
-  machineFor(identity: MemberIdentity): StateMachine;
-  /** Returns the parts of the replica. After a forced new cluster it is called a second time. */
-  partsFor(identity: MemberIdentity): Omit<MemberParts<M>, 'core' | 'service' | 'selfRepair'>;
-  /** Called with the replica that is about to start. */
-  onCreated(replica: Replica): void;
-  onStarted?(replica: Replica): void;
-}
+/** The options of `openMember` that decide a start. A service translates its flags into them. */
+export type StartOptions<M> = Omit<
+  ResolvedMemberOptions<M>,
+  'members' | 'stateMachine' | 'clientGuard' | 'onEvent' | 'onFailure'
+>;
 
 /** The start of every member: it carries out a repair that is due, finds the member's identity, forces a new cluster if asked, and starts the replica. */
 export class MemberStart<M> {
@@ -41,16 +29,41 @@ export class MemberStart<M> {
   readonly electionTimeoutMs: number;
   /** True once no repair is due any more. A failure before that is the repair's own, and calls for no further repair. */
   isPrepared = false;
-  private readonly plan: StartPlan<M>;
+  private readonly options: StartOptions<M>;
+  private readonly program: Program;
+  private readonly codec: MessageCodec<M>;
+  private readonly protocols: ReplicaOptions<M>['protocols'];
   private readonly request: IdentityRequest;
 
-  constructor(plan: StartPlan<M>) {
-    const { core, service, settings, repair } = plan;
-    const electionTimeoutMs = core.electionTimeoutMs ?? settings.electionTimeoutMs ?? defaultElectionTimeoutMs;
-    const request = { ...plan.request, electionTimeoutMs, otherProtocols: plan.protocols?.names ?? [] };
-    this.plan = plan;
+  /** Throws `E_USAGE` for options that contradict each other. */
+  constructor(options: StartOptions<M>, program: Program) {
+    const { name, token, core, storage, host } = options;
+    const { peerUrls, cluster, join, checks, audience, service, onMachineName } = program;
+    this.options = options;
+    this.program = program;
+    this.codec = codecOf(options);
+    this.electionTimeoutMs = core.electionTimeoutMs ?? program.electionTimeoutMs ?? defaultElectionTimeoutMs;
+    const joinTransport = joinTransportOf(options, join !== undefined, program);
+    const protocols = protocolsOf(options.protocols, program.protocols);
+    const request: IdentityRequest = {
+      name,
+      peerUrls,
+      token,
+      cluster,
+      storage,
+      host,
+      checks,
+      join,
+      joinTransport,
+      audience,
+      onMachineName,
+      electionTimeoutMs: this.electionTimeoutMs,
+      otherProtocols: protocols.names,
+      report: (text) => program.onEvent({ type: 'log', level: 'warn', text, peer: undefined }),
+    };
+    this.protocols = protocols;
     this.request = request;
-    this.electionTimeoutMs = electionTimeoutMs;
+    const repair = repairPlanOf(options, program, request);
     this.selfRepair =
       repair &&
       new SelfRepair(request, {
@@ -59,17 +72,17 @@ export class MemberStart<M> {
         service,
         // A service creates a state machine for each call, and most starts need none here.
         get stateMachine() {
-          return plan.machineFor(identityOfSettings(request));
+          return program.machineFor(identityOfSettings(request));
         },
       });
   }
 
   /** Resolves with the running replica. Throws `E_USAGE` for invalid parts. */
   async run(): Promise<Replica | Failure> {
-    const { plan, request, selfRepair } = this;
-    const { core, protocols, service, listen } = plan;
-    const isForced = plan.settings.forceNewCluster === true;
-    const unrepaired = await selfRepair?.prepare({ examines: plan.repair?.examines === true, isForced });
+    const { program, protocols, request, selfRepair } = this;
+    const { core, forceNewCluster: isForced = false } = this.options;
+    const { service, listen } = program;
+    const unrepaired = await selfRepair?.prepare({ examines: program.isStopping === undefined, isForced });
     if (unrepaired !== undefined) return unrepaired;
     this.isPrepared = true;
     const identity = await resolveIdentity({ ...request, protocol: core.protocol });
@@ -78,14 +91,20 @@ export class MemberStart<M> {
     let assembled = this.assemble(identity);
     if (isForced) {
       const forced =
-        (await plan.checkForce?.()) ??
-        (await forceNewCluster(identity, request, { core, protocols, service, stateMachine: plan.machineFor(identity), listen }));
+        (await program.checkForce?.()) ??
+        (await forceNewCluster(identity, request, {
+          core,
+          protocols,
+          service,
+          stateMachine: program.machineFor(identity),
+          listen,
+        }));
       if (isFailure(forced)) return forced;
       assembled = this.assemble(forced);
     }
     const { replica } = assembled;
-    plan.onCreated(replica);
-    const failed = await assembled.start(() => plan.onStarted?.(replica));
+    program.onCreated(replica);
+    const failed = await assembled.start(() => program.onStarted?.(replica));
     const lacksMembers =
       (failed?.code === 'E_CLUSTER_ID' || failed?.code === 'E_REMOVED') && identity.genesis.voters.length === 0;
     return (lacksMembers ? await this.genesisDamage() : undefined) ?? failed ?? replica;
@@ -102,13 +121,52 @@ export class MemberStart<M> {
   }
 
   private assemble(identity: MemberIdentity): AssembledMember {
-    const { plan, request, selfRepair, electionTimeoutMs } = this;
-    const { core, service, settings } = plan;
-    const parts = { ...plan.partsFor(identity), core, protocols: plan.protocols, service, selfRepair };
-    if ((core.electionTimeoutMs ?? settings.electionTimeoutMs) === undefined) {
+    const { options, program, codec, protocols, request, selfRepair, electionTimeoutMs } = this;
+    const { core, standbys, healAfterMs, forceNewCluster: isForced } = options;
+    const { service, onEvent } = program;
+    if ((core.electionTimeoutMs ?? program.electionTimeoutMs) === undefined) {
       const text = `${core.protocol} declares no electionTimeoutMs, so the waits of this member assume ${electionTimeoutMs} ms`;
-      parts.onEvent({ type: 'log', level: 'info', text, peer: undefined });
+      onEvent({ type: 'log', level: 'info', text, peer: undefined });
     }
-    return assembleMember(identity, request, { ...settings, electionTimeoutMs }, parts);
+    const parts = { ...replicaSettingsOf(options, program), ...program.partsFor(identity), codec, protocols, service, onEvent };
+    return assembleMember(identity, request, { electionTimeoutMs, standbys, healAfterMs, isForced }, { ...parts, selfRepair });
   }
+}
+
+type PassedOn<M> = Omit<MemberParts<M>, 'codec' | 'stateMachine' | 'onEvent'>;
+
+/** Returns the options that go to the replica as they are. It has the defaults of those that are absent. */
+function replicaSettingsOf<M>(options: StartOptions<M>, { urlRules }: Program): PassedOn<M> {
+  const { host, core, transport, clientTransport, snapshotCount, scrubIntervalMs, compareStatesEvery, limits } = options;
+  const { preferredLeader, preferredLeaders, keepSlowLeader, advertiseClientUrl, idRetentionMs, readFrom } = options;
+  return {
+    host,
+    core,
+    transport,
+    allowJoin: joinRulesOf(options, urlRules),
+    preferredLeader,
+    preferredLeaders,
+    keepSlowLeader,
+    advertiseClientUrl,
+    snapshotCount,
+    scrubIntervalMs,
+    idRetentionMs,
+    compareStatesEvery,
+    ...(clientTransport && { clientTransport }),
+    ...(readFrom && { readFrom }),
+    ...(limits && { limits }),
+  };
+}
+
+function repairPlanOf<M>(
+  { selfRepair = false, joinTransport, existing }: StartOptions<M>,
+  program: Program,
+  request: IdentityRequest,
+): Pick<RepairSetup, 'options' | 'dial' | 'check' | 'isCanceled'> | undefined {
+  if (selfRepair === false) return undefined;
+  const asksTwice = selfRepair !== true && selfRepair.wiped === true && request.joinTransport !== undefined;
+  if (asksTwice && typeof joinTransport === 'object' && typeof existing !== 'object')
+    throw usage('with selfRepair.wiped, a member that joins needs two transports: pass a function as the option "joinTransport"');
+  const dial = dialerOf(joinTransport, program, 'to ask for a repair', 'joinTransport');
+  return { options: selfRepair, dial, check: program.checkRepair, isCanceled: program.isStopping };
 }

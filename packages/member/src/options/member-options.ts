@@ -175,7 +175,8 @@ export interface MemberDefaults {
 /** The member options with their defaults filled in. */
 export type ResolvedMemberOptions<M> = Omit<MemberOptions<M>, keyof MemberDefaults> & MemberDefaults;
 
-const defaults: MemberDefaults = { token: 'quorate', snapshotCount: 10_000, compareStatesEvery: 0, insecure: false };
+/** The defaults that the flags of a service share with the options. */
+export const memberDefaults: MemberDefaults = { token: 'quorate', snapshotCount: 10_000, compareStatesEvery: 0, insecure: false };
 
 function usageError(text: string): ConsensusError {
   return new ConsensusError('E_USAGE', text, 'not-applied');
@@ -195,7 +196,7 @@ export function readyMadePart(...methods: readonly string[]): OptionRule {
 }
 
 const optional = {
-  ...defaults,
+  ...memberDefaults,
   existing: undefined,
   join: undefined,
   joinTimeoutMs: undefined,

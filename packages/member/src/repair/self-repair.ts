@@ -27,7 +27,7 @@ export interface RepairSetup {
   /** Creates a transport that only dials. */
   readonly dial: () => Promise<Transport | Failure>;
   readonly check?: RepairCheck | undefined;
-  readonly isCanceled?: () => boolean;
+  readonly isCanceled?: (() => boolean) | undefined;
 }
 
 const roomRetryMs = 1000;

@@ -1,6 +1,6 @@
 import { isFailure } from '@quorate/interface';
 import type { CoreKind, Failure, Host, MessageCodec, Transport } from '@quorate/interface';
-import { advised } from '@quorate/runtime/internal';
+import { advised, defaultTimers } from '@quorate/runtime/internal';
 import * as assembly from '@quorate/member/internal';
 import { peerUrlOf, urlProblems, urlRulesOf, usage } from '@quorate/member/internal';
 import type { Platform, UrlRules } from '@quorate/member/internal';
@@ -61,10 +61,9 @@ export function partsMemberOf(options: PartOptions): PartsMember {
     listenUrl === undefined || options.transport === 'memory'
       ? own.peerUrls
       : [peerUrlOf(listenUrl, 'the option "listenUrl"', urlRules)];
-  const electionTimeoutMs = (options.core === undefined ? undefined : options.electionTimeoutMs) ?? 1000;
   const report = (text: string): void =>
     onEvent === undefined ? assembly.emitWarning(text) : onEvent({ type: 'log', level: 'warn', text, peer: undefined });
-  const timers = { electionTimeoutMs, heartbeatMs: Math.ceil(electionTimeoutMs / 10) };
+  const timers = defaultTimers(options.core === undefined ? undefined : options.electionTimeoutMs);
   return { name, members: Object.keys(options.members), timers, url, directory, report };
 }
 

@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 import { nodeHost } from '@quorate/host/node';
-import { defaultElectionTimeoutMs, scaledWaitMs } from '@quorate/runtime/internal';
+import { defaultTimers, scaledWaitMs } from '@quorate/runtime/internal';
 import type * as portable from '@quorate/member';
 import { holdingParts, startMember } from '@quorate/member/internal';
 import { defaultReplicaLimits } from '@quorate/replica';
@@ -84,8 +84,7 @@ export async function openMember(given: object): Promise<object> {
   checkJoinAuthority(options);
   const storage = await storageOf(options, host, loadStorage);
   const all = { ...others, ...parts, host, storage, ...(clientTransport && { clientTransport }) };
-  const { electionTimeoutMs = defaultElectionTimeoutMs } = all.core;
-  const protocols = builtInTargets({ electionTimeoutMs, heartbeatMs: electionTimeoutMs / 10 });
+  const protocols = builtInTargets(defaultTimers(all.core.electionTimeoutMs));
   // A node gets no such collections, because its records cause enough of them.
   const memory = platform.memory && { ...platform.memory, ...(options.forceCollections !== false && { noteApplied }) };
   const { member, replica } = await holdingParts(

@@ -1,7 +1,8 @@
 import { storageNames } from '../bootstrap/load-parts.ts';
 import type { FlagDefinition } from '../cli/flag-table.ts';
-import { defaultHealAfterMs } from '@quorate/member/internal';
+import { defaultHealAfterMs, memberDefaults } from '@quorate/member/internal';
 import { defaultScrubIntervalMs } from '@quorate/replica/internal';
+import { defaultTimers } from '@quorate/runtime/internal';
 import type { ServiceDefaults } from '../service/service-definition.ts';
 import { tlsFlags } from './tls-flags.ts';
 
@@ -99,7 +100,11 @@ const clusterFlags: readonly FlagDefinition[] = [
     ...list('initial-cluster', '', 'all members with their peer URLs, the same on each member; only this member if not set'),
     placeholder: 'NAME=URL,NAME=URL',
   },
-  text('initial-cluster-token', 'quorate', 'token that distinguishes this cluster from others; the same on all its members'),
+  text(
+    'initial-cluster-token',
+    memberDefaults.token,
+    'token that distinguishes this cluster from others; the same on all its members',
+  ),
   choice(
     'initial-cluster-state',
     ['new', 'existing'],
@@ -137,12 +142,12 @@ const clusterFlags: readonly FlagDefinition[] = [
 const tuningFlags: readonly FlagDefinition[] = [
   integer(
     'heartbeat-interval',
-    { default: 100, min: 1, max: 60_000 },
+    { default: defaultTimers().heartbeatMs, min: 1, max: 60_000 },
     "milliseconds between the leader's heartbeats; less than half of --election-timeout",
   ),
   integer(
     'election-timeout',
-    { default: 1000, min: 10, max: 600_000 },
+    { default: defaultTimers().electionTimeoutMs, min: 10, max: 600_000 },
     'milliseconds without hearing from a leader before a member starts an election',
   ),
   integer(
@@ -157,7 +162,7 @@ const tuningFlags: readonly FlagDefinition[] = [
   ),
   integer(
     'snapshot-count',
-    { default: 10_000, min: 1, max: 1_000_000_000 },
+    { default: memberDefaults.snapshotCount, min: 1, max: 1_000_000_000 },
     'number of log entries after which a snapshot is due; it is due earlier after 64 MiB of journal',
   ),
   integer(

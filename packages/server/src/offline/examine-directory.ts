@@ -20,6 +20,7 @@ import {
   withOpenStorage,
 } from '@quorate/member/internal';
 import { nodeHost } from '@quorate/host/node';
+import { defaultTimers } from '@quorate/runtime/internal';
 import { examinedMachine } from './examined-machine.ts';
 
 /** What a member would find if it started from a data directory. */
@@ -135,7 +136,7 @@ async function workingCopy(
   }
   const members = genesis?.members.map(({ name }) => name) ?? [owner.name];
   const given = (await (own as OwnParts).protocol?.({ ...owner, members })) as ProtocolParts | undefined;
-  const timing = { heartbeatMs: 100, electionTimeoutMs: 1000 };
+  const timing = defaultTimers();
   const others = protocolsOf(given && [given], protocolsOf((own as OwnParts).protocols, builtInTargets(timing)));
   const protocols: typeof others = {
     names: others.names,

@@ -4,6 +4,7 @@ import type { CoreKind } from '@quorate/interface';
 import type { RecordEngine, RecordKinds } from '@quorate/shards';
 import { imageOfSalvaged, machinesOf, NodeEngine, SpaceSalvage } from '@quorate/shards/internal';
 import type { Salvaged, Spill } from '@quorate/shards/internal';
+import { defaultTimers } from '@quorate/runtime/internal';
 import type { BackupStream } from '../backup/backup-stream.ts';
 import { spaceBackup } from '../backup/space-backup.ts';
 import { builtInCore, protocolNames } from '../bootstrap/load-parts.ts';
@@ -46,7 +47,7 @@ async function salvage(
   { directories, records, engine, core }: SalvageSource,
   spill: Spill,
 ): Promise<Omit<OpenSalvage, 'spill' | 'close'>> {
-  const timing = { heartbeatMs: 100, electionTimeoutMs: 1000 };
+  const timing = defaultTimers();
   const cores = core === undefined ? await Promise.all(protocolNames.map((name) => builtInCore(name, timing))) : [core];
   const { fileSharedStorage } = await import('@quorate/storage-file');
   const { overlayDisk } = await import('@quorate/storage-file');

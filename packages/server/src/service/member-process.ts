@@ -7,8 +7,8 @@ import { clientLinkBounds, linkBounds } from '@quorate/replica';
 import { limitMemory, memberName, memoryGateOf } from '@quorate/replica/internal';
 import type { Replica, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
 import type { RepairCheck } from '@quorate/replica/internal';
-import { createMetrics, memberSamples, MemberStart, protocolsOf, withRepairAdvice } from '@quorate/member/internal';
-import type { IdentityRequest, MemberIdentity, SelfRepair } from '@quorate/member/internal';
+import { createMetrics, memberSamples, MemberStart, withRepairAdvice } from '@quorate/member/internal';
+import type { MemberIdentity, SelfRepair } from '@quorate/member/internal';
 import { nodeChecks } from '../bootstrap/node-checks.ts';
 import { builtInTargets, loadStorage, loadTransport } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts, TransportOptions } from '../bootstrap/load-parts.ts';
@@ -42,6 +42,7 @@ import type {
 import { failureOf, must } from './start-failures.ts';
 import { waitForHealth } from './wait-for-health.ts';
 import { processMemorySource } from './state-memory.ts';
+import { optionsOfFlags } from './options-of-flags.ts';
 
 /** The outputs of a running member. */
 export interface MemberOutput {
@@ -257,42 +258,37 @@ class MemberProcess {
   }
 
   /** Starts a member's replica, or that of a node's directory. */
-  async #startReplica(state: StateDefinition, { storage, checkRepair, ...parts }: ReplicaParts): Promise<StartedReplica> {
+  async #startReplica(state: StateDefinition, { checkRepair, onEvent, ...parts }: ReplicaParts): Promise<StartedReplica> {
     const flags = this.#flags;
-    const dial = (): Promise<Transport | Failure> =>
-      this.#loadPeerTransport({ listen: [], tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds({}) });
-    const request = identityRequestOf(flags, storage, this.#host, this.#output.logger, dial);
     const forClients = this.#definition.defaults.clientDoor === false ? [] : flags.listenClientUrls;
+    const isNode = 'nodeOptions' in this.#definition;
+    const { protocols } = this.#parts;
     let context: StateMachineContext | undefined;
     let started: Replica | undefined;
-    const start = new MemberStart({
-      request,
-      settings: flags,
-      core: parts.core,
-      protocols: 'nodeOptions' in this.#definition ? undefined : protocolsOf(this.#parts.protocols, builtInTargets(flags)),
+    const options = { ...optionsOfFlags(flags), ...parts, ...(protocols && !isNode && { protocols }) };
+    const start = new MemberStart(options, {
+      audience: 'operator',
       service: this.#definition.name,
-      // Unlike an embedded member, a service does not examine its data first, because it can start again after the failure.
-      repair: flags.selfRepair && {
-        options: flags.selfRepair,
-        dial,
-        check: checkRepair,
-        isCanceled: () => this.#stopping,
-        examines: false,
-      },
+      peerUrls: flags.initialAdvertisePeerUrls,
+      cluster: flags.initialCluster,
+      // The flags have been checked already, and no member of a service joins by itself.
+      urlRules: { allowsOtherSchemes: false, missingSecurity: undefined },
+      checks: nodeChecks,
+      checkRepair,
+      electionTimeoutMs: flags.electionTimeoutMs,
+      protocols: isNode ? undefined : builtInTargets(flags),
+      joinTransport: () => this.#loadPeerTransport({ listen: [], tls: flags.peerTls, curve: flags.peerCurve, ...linkBounds({}) }),
       listen: [...flags.listenPeerUrls, ...flags.listenNativeUrls, ...forClients, ...flags.listenApiUrls],
+      isStopping: () => this.#stopping,
+      onEvent,
       checkForce: () => forceRefusal(parts.core, flags),
       machineFor: (identity) => state.createStateMachine(this.#stateContext(identity)),
       partsFor: (identity) => {
         context = this.#stateContext(identity);
         this.#onSync = state.observeSyncs?.(context);
         return {
-          ...parts,
           stateMachine: state.createStateMachine(context),
           clientGuard: parts.clientTransport && state.createClientGuard?.(context),
-          snapshotCount: flags.snapshotCount,
-          scrubIntervalMs: flags.scrubIntervalMs,
-          preferredLeaders: flags.preferredLeaders,
-          keepSlowLeader: flags.keepSlowLeader,
           notifyFollowersFirst: state.notifyFollowersFirst ?? false,
         };
       },
@@ -404,25 +400,4 @@ async function forceRefusal(core: ProtocolParts['core'], { clientTls }: MemberFl
   const unusable =
     votersRefusal(core, 1) ?? (clientTls && (await loadTransport('tcp', { listen: [], tls: clientTls, ...linkBounds({}) })));
   return isFailure(unusable) ? unusable : undefined;
-}
-
-function identityRequestOf(
-  flags: MemberFlags,
-  storage: Storage,
-  host: NodeHost,
-  logger: Logger,
-  dial: () => Promise<Transport | Failure>,
-): IdentityRequest {
-  const { name, initialAdvertisePeerUrls: peerUrls, initialClusterToken: token, initialCluster: cluster } = flags;
-  return {
-    name,
-    peerUrls,
-    token,
-    cluster,
-    storage,
-    host,
-    checks: nodeChecks,
-    joinTransport: flags.initialClusterState === 'existing' ? dial : undefined,
-    report: (text) => logger.warn(text),
-  };
 }
