@@ -15,3 +15,4 @@ export { olderNodes } from './directory/refusals.ts';
 export { defaultNodeLimits } from './limits/node-limits.ts';
 export { joinCallbacks } from './node/join-callbacks.ts';
 export { resolvePlacement } from './placement/placement-rules.ts';
+export { isRejoining } from './node/repair-check.ts';

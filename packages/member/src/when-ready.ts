@@ -8,18 +8,20 @@ const readyMs = 30_000;
 /** A read is refused at once while a member starts, or while its disk is stalled. */
 const retryMs = 50;
 
-/** Implements `ready`: repeats an empty linearizable read until one succeeds, or until waiting cannot help. */
+/** Implements `ready`: repeats an empty linearizable read until one succeeds, or until waiting cannot help. `obstacle` says what else to wait for. */
 export function whenReady(
   replica: Replica,
   host: Host,
   electionTimeoutMs: number,
   options: CallOptions | undefined,
+  obstacle?: () => ConsensusError | undefined,
 ): Promise<void> {
   const begin = (done: (error: ConsensusError | undefined, result: undefined) => void): void => {
     const deadlineMs =
       host.monotonicMs() +
       (checkOptionNames('ready', options, callOptionNames)?.timeoutMs ?? scaledWaitMs(readyMs, electionTimeoutMs));
-    const answer = (error: ConsensusError | undefined): void => {
+    const answer = (failed: ConsensusError | undefined): void => {
+      const error = failed ?? obstacle?.();
       if (error === undefined) return done(undefined, undefined);
       const nextMs = host.monotonicMs() + retryMs;
       const isFinal = error.code === 'E_STOPPED' || replica.hooks.linkCauses.isRefused;

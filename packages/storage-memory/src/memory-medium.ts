@@ -3,11 +3,12 @@ import type {
   Config,
   Crc32,
   Identity,
+  IncarnationHistory,
+  IncarnationProgress,
   Index,
   JournalBatch,
   MemberId,
-  IncarnationHistory,
-  IncarnationProgress,
+  RepairRecord,
   SnapshotMeta,
   StorageMark,
 } from '@quorate/interface';
@@ -35,6 +36,7 @@ export interface MemoryContent extends ReplicaContent {
   identity: Identity | undefined;
   genesis: Config | undefined;
   readonly marks: Set<StorageMark>;
+  repair: RepairRecord | undefined;
   formatVersion: number;
   lives: readonly IncarnationHistory[] | undefined;
   /** The number of batches that have become durable, across all restarts. */
@@ -76,6 +78,7 @@ export function memoryMedium(): MemoryMedium {
     identity: undefined,
     genesis: undefined,
     marks: new Set(),
+    repair: undefined,
     formatVersion: 0,
     lives: undefined,
     sequence: 0,

@@ -4,7 +4,7 @@ import { emptyReplicaContent } from './memory-medium.ts';
 import type { MemoryContent, SharedContent } from './memory-medium.ts';
 import { DirectoryJournal, ReplicaJournal, SharedWriter } from './memory-shared-journal.ts';
 import { createMemorySnapshots } from './memory-snapshots.ts';
-import { MemoryStorage, resolveMemoryOptions } from './memory-storage.ts';
+import { MemoryStorage, resolveMemoryOptions, type ResolvedMemoryOptions } from './memory-storage.ts';
 import type { MemoryStorageOptions } from './memory-storage.ts';
 
 /**
@@ -23,7 +23,7 @@ class MemorySharedStorage extends MemoryStorage implements SharedStorage {
   #writer: SharedWriter | undefined;
   #ordinal = 0;
 
-  constructor(options: Required<MemoryStorageOptions>) {
+  constructor(options: ResolvedMemoryOptions) {
     super(options);
     this.#options = options;
   }

@@ -11,6 +11,7 @@ import type {
   MemberId,
   OptionTable,
   QuorumSizes,
+  RepairRecord,
   SnapshotStore,
   Storage,
   StorageMark,
@@ -51,12 +52,15 @@ export function memoryStorage(options: Partial<MemoryStorageOptions> = {}): Stor
   return new MemoryStorage(resolveMemoryOptions('memoryStorage', options));
 }
 
+/** `isVolatile` is true if the caller has passed no medium, and so cannot give it to a later storage. */
+export type ResolvedMemoryOptions = Required<MemoryStorageOptions> & { readonly isVolatile: boolean };
+
 /** Checks the options of the function named `of`, and fills in the defaults. */
-export function resolveMemoryOptions(of: string, options: Partial<MemoryStorageOptions>): Required<MemoryStorageOptions> {
-  return resolveOptions<Required<MemoryStorageOptions>>(
-    { ...table, of, defaults: { ...defaultMemoryStorageOptions, medium: memoryMedium(), host: noHost } },
-    options,
-  );
+export function resolveMemoryOptions(of: string, options: Partial<MemoryStorageOptions>): ResolvedMemoryOptions {
+  const medium = memoryMedium();
+  const defaults = { ...defaultMemoryStorageOptions, medium, host: noHost };
+  const resolved = resolveOptions<Required<MemoryStorageOptions>>({ ...table, of, defaults }, options);
+  return { ...resolved, isVolatile: resolved.medium === medium };
 }
 
 const noHost = { endOfTurn: () => invariant(false, 'an inline sync needs no host') };
@@ -72,13 +76,15 @@ const table: Pick<OptionTable<Required<MemoryStorageOptions>>, 'rules' | 'contra
 
 /** The storage of a plain member. The shared storage extends it, and replaces its journal. */
 export class MemoryStorage implements Storage {
+  readonly isVolatile: boolean;
   protected readonly isShared: boolean = false;
   readonly #options: Required<MemoryStorageOptions>;
   #journal: Journal | undefined;
   #snapshots: SnapshotStore | undefined;
   #ownerId = -1;
 
-  constructor(options: Required<MemoryStorageOptions>) {
+  constructor(options: ResolvedMemoryOptions) {
+    this.isVolatile = options.isVolatile;
     this.#options = options;
   }
 
@@ -109,21 +115,30 @@ export class MemoryStorage implements Storage {
     done();
   }
 
+  readRepair(done: (record: RepairRecord | undefined) => void): void {
+    done(this.#options.medium.content.repair);
+  }
+
+  writeRepair(record: RepairRecord, done: (failed?: Failure) => void): void {
+    const { content } = this.#options.medium;
+    if (content.locked && this.#ownerId !== content.ownerId) return done(inUse);
+    content.repair = record;
+    return done();
+  }
+
+  /** Nobody could look at the old data, so it is dropped. */
+  setAside(_label: number, done: (failed?: Failure) => void): void {
+    const { content } = this.#options.medium;
+    if (content.locked) return done(inUse);
+    Object.assign(content, memoryMedium().content, { ownerId: content.ownerId, repair: content.repair });
+    return done();
+  }
+
   open(given: ExpectedIdentity, done: (identity: Identity | Failure) => void): void {
     const { content } = this.#options.medium;
     const first = content.formatVersion === unboundFormat ? content.identity : undefined;
     const expected = first === undefined ? given : { ...given, protocol: first.protocol, formatVersion: unboundFormat };
-    if (content.locked)
-      return done(
-        failure(
-          'E_DATA_LOCKED',
-          {
-            fact: 'the in-memory disk (the option "medium") is in use by another open storage.',
-            advice: 'Close that storage first, or call medium.crash().',
-          },
-          78,
-        ),
-      );
+    if (content.locked) return done(inUse);
     const wrong = otherKind(content, this.isShared) ?? disagreement(content.identity, content.formatVersion, expected);
     if (wrong !== undefined) return done(wrong);
     content.locked = true;
@@ -251,3 +266,12 @@ function disagreement(known: Identity | undefined, formatVersion: number, expect
   if (known.member !== expected.member) return refuse('E_MEMBER_ID', 'member', [known.member, expected.member]);
   return undefined;
 }
+
+const inUse = failure(
+  'E_DATA_LOCKED',
+  {
+    fact: 'the in-memory disk (the option "medium") is in use by another open storage.',
+    advice: 'Close that storage first, or call medium.crash().',
+  },
+  78,
+);

@@ -16,13 +16,15 @@ import type { GroupTasks } from './group-tasks.ts';
 import type { Machines } from './node-options.ts';
 import { recoveryCalls } from './recovery-calls.ts';
 import type { RecoveryCalls } from './recovery-calls.ts';
+import { isRejoining } from '../node/repair-check.ts';
+import { refusal } from '../admin/lookups.ts';
 
 /** A running node. Every call works for every group of the cluster, whether or not this node has a replica of it. */
 export interface GroupNode<Kinds extends Machines = Machines> extends AdminCalls<Kinds>, RecoveryCalls, Closable {
   readonly name: string;
   /**
    * Resolves once this node reaches a quorum of the nodes and knows all groups. Otherwise it rejects with the cause, as `Member.ready` does.
-   * It does not wait for the leaders of groups.
+   * It does not wait for the leaders of groups. After a restart on the memory storage, it waits until they have replaced its replicas.
    */
   ready(options?: CallOptions): Promise<void>;
   /**
@@ -90,7 +92,12 @@ export function nodeOf({ runtime, context, tasks, machines, urlOf }: NodeParts):
     });
   return closable({
     name: context.options.name,
-    ready: (options?: CallOptions) => whenReady(context.directoryReplica, context.host, context.electionTimeoutMs, options),
+    ready: (options?: CallOptions) =>
+      whenReady(context.directoryReplica, context.host, context.electionTimeoutMs, options, () =>
+        isRejoining(context)
+          ? refusal('E_NOT_READY', 'the groups have not replaced the replicas that it lost yet. Wait longer.')
+          : undefined,
+      ),
     group: (name: string, options?: { readonly machine: string }) => group(name, checkOptionNames('group', options, ['machine'])),
     ...adminCalls(context, group, urlOf),
     ...recoveryCalls(context),

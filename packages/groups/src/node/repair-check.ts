@@ -11,6 +11,15 @@ export function repairCheck(contextOf: () => ControlContext | undefined): Repair
   return Object.assign(check, { isHealed: () => isHealed(contextOf()) });
 }
 
+/**
+ * True while a node in memory has rejoined after a restart, but groups still count on its lost replicas. Restarting the next node would then
+ * cost them their quorum.
+ */
+export function isRejoining(context: ControlContext): boolean {
+  if (context.storage.isVolatile !== true) return false;
+  return (context.directoryReplica.status().repairs?.own ?? 0) > 0 && !isHealed(context);
+}
+
 function isHealed(context: ControlContext | undefined): boolean {
   if (context === undefined) return false;
   const staying = new Set(members(context).flatMap(({ id, becomes }) => (becomes?.leaves === true ? [] : id)));

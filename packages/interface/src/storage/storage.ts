@@ -99,6 +99,11 @@ export type ScrubEvent =
  */
 export interface Storage {
   /**
+   * True if the data ends with this object, so that every start of the member is empty. Such members replace each other after a restart,
+   * without the option `selfRepair`, for which the storage needs `readRepair`, `writeRepair` and `setAside`. Default: false.
+   */
+  readonly isVolatile?: boolean;
+  /**
    * Reads which member the data belongs to, without locking or changing anything.
    *
    * `readMember`, `rememberGenesis` and `setMark` are optional as a group. Without them, only the options of each start identify

@@ -3,18 +3,17 @@ import type { Failure, MessageCodec } from '@quorate/interface';
 import { defaultElectionTimeoutMs } from '@quorate/runtime/internal';
 import type { Replica, ReplicaOptions } from '@quorate/replica';
 import { SelfRepair } from '../repair/self-repair.ts';
-import type { RepairSetup } from '../repair/self-repair.ts';
 import { assembleMember } from './assemble-member.ts';
 import type { AssembledMember, MemberParts } from './assemble-member.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import { identityOfSettings, resolveIdentity } from './member-identity.ts';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
 import { readStored } from './stored-member.ts';
-import { dialerOf, joinRulesOf, joinTransportOf } from '../options/join-options.ts';
-import { usage } from '../options/member-addresses.ts';
+import { joinRulesOf, joinTransportOf } from '../options/join-options.ts';
 import type { ResolvedMemberOptions } from '../options/member-options.ts';
 import { codecOf, protocolsOf } from '../options/protocol-options.ts';
 import type { Program } from './program.ts';
+import { repairPlanOf } from '../repair/repair-plan.ts';
 
 /** The options of `openMember` that decide a start. A service translates its flags into them. */
 export type StartOptions<M> = Omit<
@@ -156,17 +155,4 @@ function replicaSettingsOf<M>(options: StartOptions<M>, { urlRules }: Program): 
     ...(readFrom && { readFrom }),
     ...(limits && { limits }),
   };
-}
-
-function repairPlanOf<M>(
-  { selfRepair = false, joinTransport, existing }: StartOptions<M>,
-  program: Program,
-  request: IdentityRequest,
-): Pick<RepairSetup, 'options' | 'dial' | 'check' | 'isCanceled'> | undefined {
-  if (selfRepair === false) return undefined;
-  const asksTwice = selfRepair !== true && selfRepair.wiped === true && request.joinTransport !== undefined;
-  if (asksTwice && typeof joinTransport === 'object' && typeof existing !== 'object')
-    throw usage('with selfRepair.wiped, a member that joins needs two transports: pass a function as the option "joinTransport"');
-  const dial = dialerOf(joinTransport, program, 'to ask for a repair', 'joinTransport');
-  return { options: selfRepair, dial, check: program.checkRepair, isCanceled: program.isStopping };
 }

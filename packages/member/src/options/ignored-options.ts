@@ -1,4 +1,5 @@
 import type { ReplicaEvent } from '@quorate/replica';
+import type { Storage } from '@quorate/interface';
 import { emitWarning } from '../errors/emit-warning.ts';
 
 type Given = Readonly<Record<string, unknown>>;
@@ -22,11 +23,15 @@ const rules: readonly (readonly [name: string, isIgnored: (given: Given) => bool
   ['joinAsLearner', (given) => given['joinAsLearner'] === true && !given['join'], 'the option "join" is not set'],
   [
     'joinTransport',
-    (given) => !given['join'] && given['existing'] !== true && !given['selfRepair'],
+    (given) => !given['join'] && given['existing'] !== true && !given['selfRepair'] && !isVolatile(given),
     'it needs the option "join", or existing: true',
   ],
   ['join', (given) => given['forceNewCluster'] === true, 'the option "forceNewCluster" is set'],
 ];
+
+function isVolatile({ storage }: Given): boolean {
+  return storage === 'memory' || (storage as Partial<Storage> | undefined)?.isVolatile === true;
+}
 
 /** Reports the options that have no effect to `onEvent`, or as warnings without it. Call it before default parts are filled in. */
 export function reportIgnoredOptions(options: { readonly onEvent?: (event: ReplicaEvent) => void }): void {

@@ -8,6 +8,8 @@ export interface RepairPetition {
   readonly host: Host;
   readonly urls: readonly string[];
   readonly deadlineMs: number;
+  /** How long to wait for a member's hello. It matters for a start that must ask every time, also in a new cluster. Default: 7 s. */
+  readonly helloMs?: number | undefined;
   /** True for an empty storage, which may as well belong to a new member. It waits only while a member says that it should. */
   readonly isTentative: boolean;
   readonly isCanceled: () => boolean;
@@ -18,7 +20,7 @@ const retryMs = 200;
 const roundMs = 1000;
 
 /** The refusals that speak for the whole cluster. */
-const ofCluster = /^E_(?:NOT_MEMBER|MEMBER_EXISTS|QUOTA|PLACEMENT|TOO_LARGE): /u;
+const ofCluster = /^E_(?:NOT_MEMBER|MEMBER_EXISTS|MEMBER_WIPED|QUOTA|PLACEMENT|TOO_LARGE): /u;
 /** The refusals that one member would repeat, while another may agree. */
 const ofMember = /^E_(?:PERMISSION|CLUSTER_ID|PROTOCOL|SERVICE|VERSION|TLS_IDENTITY|USAGE): /u;
 const notYet = /^E_(?:NO_QUORUM|CHANGE_IN_PROGRESS|NOT_READY): /u;
@@ -28,7 +30,7 @@ const notYet = /^E_(?:NO_QUORUM|CHANGE_IN_PROGRESS|NOT_READY): /u;
  * knows the owner of an empty storage.
  */
 export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<AssignedIdentity | string | undefined> {
-  const { host, urls, deadlineMs, isTentative, isCanceled, report } = petition;
+  const { host, urls, deadlineMs, helloMs, isTentative, isCanceled, report } = petition;
   const reasons = new Map<string, string>();
   const logged = new Map<string, string>();
   const quietUntilMs = host.monotonicMs() + quietMs;
@@ -36,7 +38,7 @@ export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<
     const answers: string[] = [];
     for (const url of urls) {
       if (isCanceled()) return isTentative ? undefined : 'the member is stopping.';
-      const given = await ask(url, deadlineMs);
+      const given = await ask(url, deadlineMs, helloMs);
       const answer = given ?? 'no answer.';
       if (typeof answer === 'object') return answer;
       if (ofCluster.test(answer) && !(isTentative && answer.startsWith('E_NOT_MEMBER'))) return `${url} refuses with ${answer}`;
@@ -48,10 +50,10 @@ export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<
       if (isNew) logged.set(url, answer);
       reasons.set(url, answer);
       answers.push(answer);
+      if (isTentative && answers.length === urls.length && !answers.some((one) => notYet.test(one))) return undefined;
       // The pause also lets the events of the last connection pass, so that they are not taken for the next answer.
       await pause(host, retryMs);
     }
-    if (isTentative && !answers.some((one) => notYet.test(one))) return undefined;
     const isOver = answers.every((one) => ofMember.test(one));
     if (isOver || host.monotonicMs() >= deadlineMs) return [...reasons].map(([url, reason]) => `${url}: ${reason}`).join(' ');
     await pause(host, roundMs);

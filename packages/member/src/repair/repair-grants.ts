@@ -1,6 +1,6 @@
-import type { Config, Host, MemberId, MemberInfo } from '@quorate/interface';
+import type { Config, CoreKind, Host, MemberId, MemberInfo } from '@quorate/interface';
 import type { Hello } from '@quorate/runtime';
-import { adviceFor } from '@quorate/runtime/internal';
+import { adviceFor, quorumSize } from '@quorate/runtime/internal';
 import type { Audience } from '@quorate/runtime/internal';
 import type { MemberRequest } from '@quorate/replica';
 import { targetRoleOf } from '@quorate/replica/internal';
@@ -14,6 +14,9 @@ interface GrantParts {
   readonly host: Host;
   readonly report: (text: string) => void;
   readonly audience?: Audience | undefined;
+  readonly core: Pick<CoreKind<never>, 'votersNeeded'>;
+  /** True if this member's own storage is volatile. */
+  readonly isVolatile: boolean;
   /** A node's check of its groups. */
   readonly check: RepairCheck | undefined;
 }
@@ -75,11 +78,20 @@ export class RepairGrants {
     const named = config.members.filter((info) => info.name === name);
     // The members of a new cluster ask each other before there is a quorum.
     if (cause === '' && !named.some((info) => hasRun(info, contacts))) return notMember(name);
-    if (isRepairable(cause, this.parts.options)) return undefined;
+    if (isRepairable(cause, this.parts.options)) return cause === '' ? this.lostQuorum(named, config) : undefined;
     return {
       code: 'E_PERMISSION',
       text: `${this.parts.self} replaces only members with corrupt data. ${adviceFor(this.parts.audience).allowWiped}.`,
     };
+  }
+
+  /** On a disk, the lost data may turn up again, so the asker keeps waiting. Data in memory does not. */
+  private lostQuorum(named: readonly MemberInfo[], { voters, next }: Config): Refusal | undefined {
+    const { core, isVolatile } = this.parts;
+    const needsAll = next === undefined && quorumSize(core, voters.length) >= voters.length;
+    if (!isVolatile || !needsAll || !named.some(({ id }) => voters.includes(id))) return undefined;
+    const text = `a cluster of ${voters.length} voters needs all of them for every change, so it cannot replace one.`;
+    return { code: 'E_MEMBER_WIPED', text };
   }
 
   decide(hello: Hello, config: Config, contacts: Contacts, done: (step: MemberRequest | Refusal | undefined) => void): void {

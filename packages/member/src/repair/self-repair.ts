@@ -1,6 +1,6 @@
 import { failure, invariant, isFailure, lostData } from '@quorate/interface';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
-import { adviceFor, factOf } from '@quorate/runtime/internal';
+import { adviceFor, defaultGraceMs, factOf } from '@quorate/runtime/internal';
 import { engineKey } from '@quorate/replica/internal';
 import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
 import { pause, withAsker } from '../bootstrap/ask-to-join.ts';
@@ -21,7 +21,7 @@ import { noRepairs, readRepairRecord, writeRepairRecord } from './repair-record.
 /** What self-repair needs to know about the program, besides the member's identity request. */
 export interface RepairSetup {
   readonly options: true | SelfRepairOptions;
-  readonly core: Pick<CoreKind<never>, 'protocol' | 'formatVersion' | 'abilities'>;
+  readonly core: Pick<CoreKind<never>, 'protocol' | 'formatVersion' | 'abilities' | 'votersNeeded'>;
   readonly service: string;
   readonly stateMachine: Pick<StateMachine, 'name' | 'version' | 'durable'>;
   /** Creates a transport that only dials. */
@@ -59,7 +59,9 @@ export class SelfRepair {
   constructor(request: IdentityRequest, setup: RepairSetup) {
     const { name: self, host, report, token, audience } = request;
     const options = resolveRepairOptions(setup.options);
-    const grants = new RepairGrants({ self, options, host, report, audience, check: setup.check });
+    const { core, check } = setup;
+    const isVolatile = request.storage.isVolatile === true;
+    const grants = new RepairGrants({ self, options, host, report, audience, check, core, isVolatile });
     this.request = request;
     this.setup = setup;
     this.options = options;
@@ -111,7 +113,10 @@ export class SelfRepair {
     const isEmpty = !isFailure(stored) && stored.owner === undefined && record.assigned === undefined;
     if (!isEmpty || !this.options.wiped || urls.length === 0) return undefined;
     const answer = await this.ask(undefined, urls);
-    if (typeof answer === 'string') return refusal({ code: 'E_MEMBER_WIPED', text: 'this member has lost its data.' }, answer);
+    if (typeof answer === 'string')
+      return storage.isVolatile === true
+        ? cannotRejoin(answer)
+        : refusal({ code: 'E_MEMBER_WIPED', text: 'this member has lost its data.' }, answer);
     return answer === undefined || isFailure(answer) ? answer : this.adopt(answer);
   }
 
@@ -122,8 +127,9 @@ export class SelfRepair {
 
   /** Records a failure that calls for a repair, which the next `prepare` then carries out. Returns false if it has not. */
   async noteFailure(failed: Failure): Promise<boolean> {
-    if (!this.covers(failed)) return false;
     const { storage, host } = this.request;
+    // A volatile storage would lose the record, so that a service would begin the same start again and again.
+    if (!this.covers(failed) || storage.isVolatile === true) return false;
     // The identity in a wiped storage is made up from the options, and says nothing about the member.
     const stored = failed.code === 'E_MEMBER_WIPED' ? undefined : await readStored(storage);
     const { member = 0, clusterId = '' } = (isFailure(stored) ? undefined : stored?.owner) ?? {};
@@ -245,8 +251,10 @@ export class SelfRepair {
     if (isFailure(known)) return known;
     const transport = await setup.dial();
     if (isFailure(transport)) return transport;
+    const isBrief = pending === undefined && request.storage.isVolatile === true;
+    const helloMs = isBrief ? defaultGraceMs(request.electionTimeoutMs) : undefined;
     return withAsker(request, { urls, protocol: core.protocol, stateMachine, repair, known }, transport, (ask) =>
-      askForRepair({ host, urls, deadlineMs, isTentative: pending === undefined, isCanceled, report }, ask),
+      askForRepair({ host, urls, deadlineMs, helloMs, isTentative: pending === undefined, isCanceled, report }, ask),
     );
   }
 
@@ -298,4 +306,11 @@ export class SelfRepair {
 
 function refusal({ code, text }: Pick<Failure, 'code' | 'text'>, why: string): Failure {
   return lostData(code, `${text} Self-repair is not possible: ${why}`);
+}
+
+function cannotRejoin(why: string): Failure {
+  const fact = `this member keeps its data in memory, so it has restarted empty, and the others cannot take it back: ${why}`;
+  const advice =
+    'Stop all members and start them again, which begins with an empty state. To survive a restart, use the file storage, or run at least three members and restart one only when all are ready.';
+  return failure('E_MEMBER_WIPED', { fact, advice }, 65);
 }

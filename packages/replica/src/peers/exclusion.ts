@@ -1,7 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure, MemberId } from '@quorate/interface';
 import { splitCode } from '@quorate/runtime/internal';
-import type { Advice } from '@quorate/runtime/internal';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
@@ -12,12 +11,21 @@ import type { LinkRefusal } from './refusal-fields.ts';
 /** The reason with which a member closes its links after learning that its disk was wiped. */
 export const wipedReason = 'E_MEMBER_WIPED: the data directory of this member was replaced; it cannot join';
 
-function wipedFailure({ ownPreviousDirectory, noData }: Advice): Failure {
+function wipedFailure<M>({ advice: { ownPreviousDirectory, noData }, options }: ReplicaContext<M>): Failure {
+  if (options.storage.isVolatile === true) return restartedEmpty(options.repairs?.replacesWiped === true);
   const fact =
     'this is not the data directory that the other members know. It was emptied or replaced, so the votes and entries that this ' +
     'member acknowledged are gone, and the others refuse it.';
   const again = 'If you restored this directory from the same backup a second time, restore the other members again too.';
   return failure('E_MEMBER_WIPED', { fact, advice: `${ownPreviousDirectory} ${noData} ${again}` }, 65);
+}
+
+function restartedEmpty(hasAsked: boolean): Failure {
+  const fact = 'this member keeps its data in memory, so it has restarted empty, and the others refuse it.';
+  const advice = hasAsked
+    ? 'Start it again while a majority of them runs. They take it back if they use the memory storage too, or repair wiped members.'
+    : 'To rejoin by itself, it needs a state in memory, self-repair left on, and a second transport: give "transport" as a name or a function, or pass a function as "joinTransport".';
+  return failure('E_MEMBER_WIPED', { fact, advice: `${advice} Otherwise stop all members, and start them again.` }, 65);
 }
 
 /**
@@ -52,7 +60,7 @@ export class Exclusion<M> {
     const wiped = this.namesOwnDisk(refusal) || (this.hasFoundedAlone && namesOwnHistory);
     if (wiped && !this.hasLoggedWiped) {
       this.hasLoggedWiped = true;
-      member.log('error', `E_MEMBER_WIPED: ${wipedFailure(member.advice).text}`);
+      member.log('error', `E_MEMBER_WIPED: ${wipedFailure(member).text}`);
     }
     member.log(wiped || isOtherHistory ? 'error' : 'warn', text, peer);
     if (code === 'E_CLUSTER_ID' && fields.clusterId === member.options.clusterId)
@@ -95,9 +103,9 @@ export class Exclusion<M> {
     const { admission, member } = this.parts;
     // A single-member genesis commits without any peer. So with an empty directory this member has just created a second cluster,
     // and must stop.
-    if (this.hasFoundedAlone) throw new MemberStop(wipedFailure(member.advice));
+    if (this.hasFoundedAlone) throw new MemberStop(wipedFailure(member));
     if (admission.isExcluded || member.hasCommitted) return;
-    if (this.replacesWiped) throw new MemberStop(wipedFailure(member.advice));
+    if (this.replacesWiped) throw new MemberStop(wipedFailure(member));
     admission.exclude();
     this.endLinks();
   }

@@ -4,6 +4,7 @@ import { failure, invariant } from '@quorate/interface';
 import type { ExitCode, Failure, Host, SharedStorage, Transport } from '@quorate/interface';
 import { splitCode } from '@quorate/runtime/internal';
 import { resolveShardNodeOptions, startShardNode } from '@quorate/shards/internal';
+import { isRejoining } from '@quorate/groups/internal';
 import { loadSharedStorage } from '../bootstrap/load-parts.ts';
 import type { ProtocolParts } from '../bootstrap/load-parts.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
@@ -65,7 +66,10 @@ export async function startServiceNode(
       // Replicas that start later, for a split or a move, do not make the node unready.
       const { replicas, self } = context;
       hasStarted ||=
-        replicas.isOpen && context.directory.nodes.has(self) && ![...replicas.all()].some(({ isComing }) => isComing);
+        replicas.isOpen &&
+        context.directory.nodes.has(self) &&
+        !isRejoining(context) &&
+        ![...replicas.all()].some(({ isComing }) => isComing);
       return hasStarted ? undefined : 'REPLICAS STARTING';
     },
     openDoors: (service) => definition.openDoors({ ...service, node }),

@@ -20,7 +20,7 @@ const asService =
     const flags = { name: 'n1', 'data-dir': directory, 'listen-peer-urls': url, 'election-timeout': electionTimeoutMs };
     const argv = Object.entries({ ...flags, 'heartbeat-interval': heartbeatMs }).map(([name, value]) => `--${name}=${value}`);
     const openDoors = async ({ node, replica }: ServiceContext & { node?: { close(): Promise<void> } }) => {
-      await (node?.close() ?? new Promise((resolve) => replica.stop({ handOver: false, deadlineMs: 0 }, resolve)));
+      await (node?.close() ?? new Promise<unknown>((resolve) => replica.stop({ handOver: false, deadlineMs: 0 }, resolve)));
       throw new Error('the start has been seen');
     };
     return run({ ...definition, openDoors } as never, { argv, env: {}, stdout: () => {}, stderr: () => {} });

@@ -36,6 +36,20 @@ const put = async (client: Client, text: string): Promise<void> =>
   void (await client.execute(encodeText(text), { timeoutMs: 10_000 }));
 
 describe('three processes', () => {
+  test('on the memory storage keep their state while each is killed and started in turn', { timeout: 120_000 }, async () => {
+    const cluster = await memberSlots(freshDirectory(), 3);
+    const startAt = (slot: MemberSlot) => start([...flagsFor(slot, cluster), '--storage=memory']);
+    const members = cluster.map(startAt);
+    await Promise.all(members.map((member) => member.ready()));
+    await ask(at(cluster, await leaderOf(cluster)).client, 'put first');
+    for (const [i, slot] of cluster.entries()) {
+      at(members, i).kill('SIGKILL');
+      await at(members, i).exited;
+      await startAt(slot).ready();
+      expect(await until(async () => /^\[.*/u.exec(await ask(slot.client, 'get'))?.[0])).toBe('["first"]');
+    }
+  });
+
   test(
     'nothing acknowledged is lost when the leader is killed, the next one is stopped, and both come back',
     { timeout: 60_000 },

@@ -62,6 +62,8 @@ export class NodeEngine {
     const open: Journal['open'] = (done) =>
       inner.journal.open((found) => (isFailure(found) ? done(found) : this.open(owner, (failed) => done(failed ?? found))));
     this.storage = overriding(inner, {
+      // The database outlives a storage in memory, and must not be cleared unasked.
+      isVolatile: false,
       open: (expected, done) =>
         inner.open(expected, (identity) => {
           if (!isFailure(identity)) [owner, journal] = [identity.diskId, overriding(inner.journal, { open })];
