@@ -58,6 +58,7 @@ export class JournalWriter<M> {
 
   /** Adopts what the journal has recovered. */
   begin({ commit, snapshot, hardState }: Recovered, era: Era | undefined): void {
+    invariant(this.coreWrites + this.otherWrites === 0, 'nothing is written before the journal has been recovered');
     this.era = era;
     if (hardState !== undefined) this.hardState = new Uint8Array(coreHardState(hardState));
     // A program that no longer compares its state would leave the record outdated.
@@ -132,6 +133,7 @@ export class JournalWriter<M> {
   /** Starts the numbering of writes again, for a new core. */
   restart(): void {
     invariant(this.durable === this.coreWrites, 'all writes of the old core must be durable');
+    invariant(this.unwrittenBytes === 0, 'a new core begins without unwritten entries');
     this.otherWrites += this.coreWrites;
     this.coreWrites = this.durable = 0;
   }
@@ -149,6 +151,7 @@ export class JournalWriter<M> {
     }
     this.durable = write - this.otherWrites + inFlight.length;
     while (this.sizes.length > Math.max(this.coreWrites - this.durable, 0)) this.unwrittenBytes -= this.sizes.shift() ?? 0;
+    invariant(this.sizes.length > 0 || this.unwrittenBytes === 0, 'entries are unwritten only while a write is in flight');
   }
 
   /** Stores the commit of this configuration without delay, because after a restart it decides whose votes are needed. */

@@ -231,6 +231,8 @@ export class Apply<M> {
       }
       hasTimeLeft = this.applyBatch(batch, until);
     }
+    invariant(this.applied <= this.open, 'an entry is applied only once its commit is durable here');
+    invariant(this.open <= this.committed, 'only committed entries may be applied');
     this.member.counters.applied += entriesBetween(before, this.applied);
     if (this.malformedCount > 0) logMalformed(this.member, this.malformedCount, this.applied + 1);
     this.malformedCount = 0;
@@ -381,6 +383,8 @@ export class Apply<M> {
   private run(sequence: number): void {
     const { collector, member, interpreter } = this;
     const stamp = interpreter.stampAt(this.applied + 1);
+    invariant(stamp.index > (this.stamp?.index ?? 0), 'each command runs once, in the order of the log');
+    invariant(!this.midCommand, 'a command begins only after the one before it has finished');
     const isFirst = this.stamp === undefined;
     this.stamp = stamp;
     this.sequence = sequence;

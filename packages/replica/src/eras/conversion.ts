@@ -95,6 +95,7 @@ export class Conversion<M> {
       snapshot?.epoch,
     );
     invariant(base !== undefined && commit > apply.applied, 'an era begins after everything that was applied');
+    invariant(!this.parts.member.isBetweenCores, 'a member leaves one era at a time');
     pull.cancel();
     proposals.endEra(snapshot === undefined);
     this.parts.driver.retireCore();
@@ -121,6 +122,7 @@ export class Conversion<M> {
 
   private start({ era, wasLeader }: Step<M>, protocol: Protocol<M>, stored: Partial<typeof emptyRecovered>): void {
     const { member, startup, links, reads, membership, apply } = this.parts;
+    invariant(apply.applied >= era.base, 'the core of an era starts only with the state at its seal, or a later one');
     this.step = this.onRestored = undefined;
     member.log('info', `the protocol has changed from ${member.protocols.core.protocol} to ${era.protocol}`);
     member.protocols.enter(era, protocol);

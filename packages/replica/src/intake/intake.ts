@@ -17,6 +17,7 @@
 
 import type { Index, LinkId, RejectReason } from '@quorate/interface';
 import type { Forward } from '@quorate/runtime';
+import { invariant } from '@quorate/interface';
 import type { ApplyCost } from '../apply/apply-cost.ts';
 import type { Forwarding } from '../commands/forwarding.ts';
 import type { PatchParts, PatchProposals } from '../commands/patch-proposals.ts';
@@ -129,7 +130,9 @@ export class Intake<M> {
   }
 
   appended(first: number, count: number, index: Index): void {
-    const { member, staging } = this.parts;
+    const { member, apply, staging } = this.parts;
+    invariant(count > 0, 'the core reports only proposals that it has appended');
+    invariant(index > apply.applied, 'a command is never appended in place of an applied entry');
     this.appendedUpTo = index + count - 1;
     if (staging.runs.list.some(({ own }) => own === undefined)) this.forwardedUpTo = this.appendedUpTo;
     if (member.share !== undefined)

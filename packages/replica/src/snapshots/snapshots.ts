@@ -211,6 +211,7 @@ export class Snapshots<M> {
   /** Starts the schedule anew, because a snapshot at `index` was begun. */
   begun(index: Index): void {
     const { member } = this;
+    invariant(index <= this.apply.applied, 'a snapshot covers only applied entries');
     this.count += 1;
     this.guard.snapshotBegun();
     this.lastIndex = index;
@@ -222,6 +223,8 @@ export class Snapshots<M> {
 
   private take(): void {
     const { member, apply } = this;
+    invariant(this.doing === 'nothing', 'a snapshot begins only while no other is taken or restored');
+    invariant(!apply.midCommand, 'a snapshot is taken between two commands');
     const next = this.nextMeta(this.isFinal ? 'sf' : 's');
     if (next === undefined) return;
     const { storage } = member.options;
@@ -402,6 +405,7 @@ export class Snapshots<M> {
     this.restore?.cancel();
     this.restoring = meta;
     this.restore = new SnapshotRestore(this.member, meta, { origin: 'received', checkpoints: this.checkpoints }, (state) => {
+      invariant(this.restoring === meta, 'a canceled restore never replaces the state');
       this.restoring = undefined;
       this.restore = undefined;
       this.apply.restored(meta.index, state);
