@@ -2,9 +2,9 @@ import { type Finding, isCode, isTest, lineAt, type SourceFile } from './source-
 import { dottedName, nodeIn, type SyntaxNode, syntaxOf, textIn, walk } from './syntax.ts';
 
 /** The length above which a file must be split. */
-export const fileLimitLines = 400;
+export const fileLimitLines = 600;
 /** The length above which a function must be split. */
-export const functionLimitLines = 70;
+export const functionLimitLines = 100;
 /** The maximum size of a file. The lockfile is the only exception, because a tool writes it. */
 export const fileLimitBytes = 100_000;
 

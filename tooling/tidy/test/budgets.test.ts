@@ -6,26 +6,26 @@ const statements = (count: number): string => Array.from({ length: count }, (_, 
 const body = (count: number): string => Array.from({ length: count }, () => '  call();\n').join('');
 
 describe('the budget of files', () => {
-  test('is 400 lines', () => {
-    expect(complaints(fileBudget, file('packages/a/src/a.ts', statements(400)))).toEqual([]);
-    expect(complaints(fileBudget, file('packages/a/src/a.ts', statements(401)))[0]).toContain('401 lines');
+  test('is 600 lines', () => {
+    expect(complaints(fileBudget, file('packages/a/src/a.ts', statements(600)))).toEqual([]);
+    expect(complaints(fileBudget, file('packages/a/src/a.ts', statements(601)))[0]).toContain('601 lines');
   });
 
   test('does not count comments', () => {
     const comments = `${'// why\n'.repeat(200)}/*\n${' * more\n'.repeat(100)} */\n`;
-    expect(complaints(fileBudget, file('packages/a/src/a.ts', comments + statements(390)))).toEqual([]);
+    expect(complaints(fileBudget, file('packages/a/src/a.ts', comments + statements(590)))).toEqual([]);
   });
 
   test('counts a line that holds code beside its comment', () => {
-    expect(complaints(fileBudget, file('packages/a/src/a.ts', 'call(); // why\n'.repeat(401)))).toHaveLength(1);
+    expect(complaints(fileBudget, file('packages/a/src/a.ts', 'call(); // why\n'.repeat(601)))).toHaveLength(1);
   });
 });
 
 describe('the budget of functions', () => {
-  test('is 70 lines, its head and its end included', () => {
-    expect(complaints(functionBudget, file('packages/a/src/a.ts', `function step() {\n${body(68)}}\n`))).toEqual([]);
-    expect(complaints(functionBudget, file('packages/a/src/a.ts', `function step() {\n${body(69)}}\n`))).toEqual([
-      'step has 71 lines (limit 70): move straight-line parts into functions below it',
+  test('is 100 lines, its head and its end included', () => {
+    expect(complaints(functionBudget, file('packages/a/src/a.ts', `function step() {\n${body(98)}}\n`))).toEqual([]);
+    expect(complaints(functionBudget, file('packages/a/src/a.ts', `function step() {\n${body(99)}}\n`))).toEqual([
+      'step has 101 lines (limit 100): move straight-line parts into functions below it',
     ]);
   });
 
@@ -35,14 +35,14 @@ describe('the budget of functions', () => {
     ['const core = { step() {\n', '} };\n', 'step has'],
     ['on(() => {\n', '});\n', 'a function has'],
   ])('covers %s', (head, end, words) => {
-    expect(complaints(functionBudget, file('packages/a/src/a.ts', `${head}${body(80)}${end}`))[0]).toContain(words);
+    expect(complaints(functionBudget, file('packages/a/src/a.ts', `${head}${body(110)}${end}`))[0]).toContain(words);
   });
 
   test.each(['describe("chapter", () => {\n', 'describe.skipIf(no)("chapter", () => {\n'])(
     'leaves the chapters of tests alone',
     (head) => {
-      expect(complaints(functionBudget, file('packages/a/test/a.test.ts', `${head}${body(80)}});\n`))).toEqual([]);
-      expect(complaints(functionBudget, file('packages/a/src/a.ts', `${head}${body(80)}});\n`))).toHaveLength(1);
+      expect(complaints(functionBudget, file('packages/a/test/a.test.ts', `${head}${body(110)}});\n`))).toEqual([]);
+      expect(complaints(functionBudget, file('packages/a/src/a.ts', `${head}${body(110)}});\n`))).toHaveLength(1);
     },
   );
 });
