@@ -1,12 +1,13 @@
 import { isFailure, lostData } from '@quorate/interface';
 import type { Failure, MessageCodec } from '@quorate/interface';
-import { defaultElectionTimeoutMs } from '@quorate/runtime/internal';
+import { defaultElectionTimeoutMs, defaultGraceMs } from '@quorate/runtime/internal';
 import type { Replica, ReplicaOptions } from '@quorate/replica';
+import { runtimeCodec } from '@quorate/codec-protobuf';
+import { fixedTimeout } from '@quorate/failure-detector';
+import { createReplica } from '@quorate/replica';
 import { SelfRepair } from '../repair/self-repair.ts';
-import { assembleMember } from './assemble-member.ts';
-import type { AssembledMember, MemberParts } from './assemble-member.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
-import { identityOfSettings, resolveIdentity } from './member-identity.ts';
+import { identityOfSettings, persistIdentity, persistNewIdentity, resolveIdentity } from './member-identity.ts';
 import type { IdentityRequest, MemberIdentity } from './member-identity.ts';
 import { readStored } from './stored-member.ts';
 import { joinRulesOf, joinTransportOf } from '../options/join-options.ts';
@@ -14,12 +15,25 @@ import type { ResolvedMemberOptions } from '../options/member-options.ts';
 import { codecOf, protocolsOf } from '../options/protocol-options.ts';
 import type { Program } from './program.ts';
 import { repairPlanOf } from '../repair/repair-plan.ts';
+import { forgetRepair } from '../repair/repair-record.ts';
+import { historyCandidateOf, newDiskId, newIncarnationId } from './member-ids.ts';
+import { contradictedList } from './contradicted-list.ts';
+import { restoredMembersCheck } from './restored-members.ts';
 
 /** The options of `openMember` that decide a start. A service translates its flags into them. */
 export type StartOptions<M> = Omit<
   ResolvedMemberOptions<M>,
   'members' | 'stateMachine' | 'clientGuard' | 'onEvent' | 'onFailure'
 >;
+
+/** The default is long enough for a machine to reboot without being replaced. */
+export const defaultHealAfterMs = 300_000;
+
+interface CreatedReplica {
+  readonly replica: Replica;
+  readonly identity: MemberIdentity;
+  readonly diskId: string;
+}
 
 /** The start of every member: it carries out a repair that is due, finds the member's identity, forces a new cluster if asked, and starts the replica. */
 export class MemberStart<M> {
@@ -87,7 +101,7 @@ export class MemberStart<M> {
     const identity = await resolveIdentity({ ...request, protocol: core.protocol });
     if (isFailure(identity)) return identity;
     // The replica is created before a new cluster is forced, because creating it validates the parts and forcing cannot be undone.
-    let assembled = this.assemble(identity);
+    let created = this.create(identity);
     if (isForced) {
       const forced =
         (await program.checkForce?.()) ??
@@ -99,11 +113,11 @@ export class MemberStart<M> {
           listen,
         }));
       if (isFailure(forced)) return forced;
-      assembled = this.assemble(forced);
+      created = this.create(forced);
     }
-    const { replica } = assembled;
+    const { replica } = created;
     program.onCreated(replica);
-    const failed = await assembled.start(() => program.onStarted?.(replica));
+    const failed = await this.start(created);
     const lacksMembers =
       (failed?.code === 'E_CLUSTER_ID' || failed?.code === 'E_REMOVED') && identity.genesis.voters.length === 0;
     return (lacksMembers ? await this.genesisDamage() : undefined) ?? failed ?? replica;
@@ -119,29 +133,80 @@ export class MemberStart<M> {
     return lostData('E_DATA_DAMAGED', `the stored list of the cluster's members is corrupt.`);
   }
 
-  private assemble(identity: MemberIdentity): AssembledMember {
-    const { options, program, codec, protocols, request, selfRepair, electionTimeoutMs } = this;
-    const { core, standbys, healAfterMs, forceNewCluster: isForced } = options;
-    const { service, onEvent } = program;
+  /** Creates the replica without touching its storage. Throws `E_USAGE` for invalid parts. */
+  private create(resolved: MemberIdentity): CreatedReplica {
+    const { options, program, selfRepair, electionTimeoutMs } = this;
+    const { core, host, standbys = [], healAfterMs: afterMs = defaultHealAfterMs } = options;
     if ((core.electionTimeoutMs ?? program.electionTimeoutMs) === undefined) {
       const text = `${core.protocol} declares no electionTimeoutMs, so the waits of this member assume ${electionTimeoutMs} ms`;
-      onEvent({ type: 'log', level: 'info', text, peer: undefined });
+      program.onEvent({ type: 'log', level: 'info', text, peer: undefined });
     }
-    const parts = { ...replicaSettingsOf(options, program), ...program.partsFor(identity), codec, protocols, service, onEvent };
-    return assembleMember(identity, request, { electionTimeoutMs, standbys, healAfterMs, isForced }, { ...parts, selfRepair });
+    const { history: known, ...identity } = resolved;
+    const parts = program.partsFor(resolved);
+    const diskId = newDiskId(host);
+    const replica: Replica = createReplica<M>({
+      ...replicaSettingsOf(options, program),
+      ...parts,
+      ...identity,
+      codec: this.codec,
+      runtimeCodec,
+      protocols: this.protocols,
+      graceMs: defaultGraceMs(electionTimeoutMs),
+      history: { candidate: historyCandidateOf(diskId), known, onStored: (id) => selfRepair?.noteHistory(id) },
+      repairs: selfRepair?.handler,
+      onEvent(event) {
+        // A configuration that arrives in a snapshot has no event of its own.
+        const status = selfRepair && (event.type === 'config' || event.type === 'snapshot') ? replica.status() : undefined;
+        if (status?.state === 'running') selfRepair?.noteMembers(status.config);
+        program.onEvent(event);
+      },
+      newDiskId: diskId,
+      newLifeId: newIncarnationId(host),
+      // Self-healing uses a fixed timeout, because that strategy wrongly suspects a member least often.
+      ...(standbys.length > 0 && { healing: { standbys, afterMs, detector: fixedTimeout({ timeoutMs: electionTimeoutMs }) } }),
+    });
+    return { replica, identity, diskId };
+  }
+
+  /** Starts the replica, and stores the member's identity. Resolves with the failure, if any. */
+  private async start({ replica, identity, diskId }: CreatedReplica): Promise<Failure | undefined> {
+    const { request, selfRepair } = this;
+    const checkMembers = await restoredMembersCheck(request);
+    const failed = await new Promise<Failure | undefined>((resolve) => replica.start(resolve));
+    if (failed !== undefined) {
+      await persistNewIdentity(request, identity, diskId);
+      return failed;
+    }
+    const refusal = checkMembers(replica.status().config);
+    if (refusal !== undefined)
+      return new Promise((resolve) => replica.stop({ handOver: false, deadlineMs: 0 }, (problem) => resolve(problem ?? refusal)));
+    this.program.onStarted?.(replica);
+    await persistIdentity(request, identity, this.options.forceNewCluster);
+    const { config, history } = replica.status();
+    const contradiction = contradictedList(request, identity, config);
+    if (contradiction !== undefined) request.report(contradiction);
+    selfRepair?.noteMembers(config);
+    if (history !== undefined) selfRepair?.noteHistory(history);
+    const problem = selfRepair === undefined ? await forgetRepair(request.storage) : undefined;
+    if (problem !== undefined) request.report(`${problem.code}: ${problem.text}`);
+    return undefined;
   }
 }
 
-type PassedOn<M> = Omit<MemberParts<M>, 'codec' | 'stateMachine' | 'onEvent'>;
+type PassedOn<M> = Partial<Omit<ReplicaOptions<M>, 'stateMachine'>> &
+  Pick<ReplicaOptions<M>, 'host' | 'core' | 'transport' | 'storage' | 'snapshotCount'>;
 
 /** Returns the options that go to the replica as they are. It has the defaults of those that are absent. */
-function replicaSettingsOf<M>(options: StartOptions<M>, { urlRules }: Program): PassedOn<M> {
-  const { host, core, transport, clientTransport, snapshotCount, scrubIntervalMs, compareStatesEvery, limits } = options;
+function replicaSettingsOf<M>(options: StartOptions<M>, { urlRules, service, audience }: Program): PassedOn<M> {
+  const { host, core, transport, clientTransport, storage, snapshotCount, scrubIntervalMs, compareStatesEvery, limits } = options;
   const { preferredLeader, preferredLeaders, keepSlowLeader, advertiseClientUrl, idRetentionMs, readFrom } = options;
   return {
     host,
     core,
     transport,
+    storage,
+    service,
+    audience,
     allowJoin: joinRulesOf(options, urlRules),
     preferredLeader,
     preferredLeaders,
