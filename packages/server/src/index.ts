@@ -42,5 +42,5 @@ export type { Group, Machines, Placement, StateGroup } from '@quorate/groups';
 export type { ByteRecordKind, RecordKind, RecordKinds, Space, Step } from '@quorate/shards';
 
 // Running a service as a command.
-export { runService } from './service/run-service.ts';
+export { runService } from './embed/run-service.ts';
 export type { ServiceProcess } from './service/run-service.ts';

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Identity } from '@quorate/interface';
+import type { Identity, Storage } from '@quorate/interface';
+import { isFailure } from '@quorate/interface';
+import { readStored } from '@quorate/member/internal';
 
 /**
  * Reads which member a directory belongs to. Flag resolution needs this before a storage exists. An unreadable identity file
@@ -20,4 +22,12 @@ export function ownerOf(directory: string): Pick<Identity, 'clusterId' | 'member
   } catch {
     return undefined;
   }
+}
+
+/** True if the storage is empty although the directory holds a member of the built-in storage. */
+export async function bypassesData(storage: Storage, directory: string): Promise<boolean> {
+  if (storage.readMember === undefined || ownerOf(directory) === undefined) return false;
+  const stored = await readStored(storage);
+  // The start reports a storage that cannot be read, or repairs it.
+  return !isFailure(stored) && stored.owner === undefined;
 }

@@ -5,7 +5,7 @@ import { buildFolderRefusal, ignoreIfCreated } from '../bootstrap/data-directory
 import type { loadStorage } from '../bootstrap/load-parts.ts';
 import { markDirectory, markOf } from '../parts/own-parts.ts';
 import { servicePartsOf } from '../parts/service-parts.ts';
-import { bypassesData } from '../service/checked-parts.ts';
+import { bypassesData } from '../bootstrap/owner-of.ts';
 import { created, partOrThrow, partsMemberOf, schemeOf } from './member-parts.ts';
 import type { PartOptions } from './member-parts.ts';
 

@@ -1,7 +1,7 @@
-import { failure, isFailure } from '@quorate/interface';
+import { failure } from '@quorate/interface';
 import type { CoreKind, Failure, Storage, Transport } from '@quorate/interface';
-import { openUrlsOf, readStored } from '@quorate/member/internal';
-import { ownerOf } from '../bootstrap/owner-of.ts';
+import { openUrlsOf } from '@quorate/member/internal';
+import { bypassesData } from '../bootstrap/owner-of.ts';
 import type { MemberFlags } from '../flags/member-flags.ts';
 import { peerTlsFlagsOf } from '../flags/tls-flags.ts';
 import type { Logger } from '../observability/logger.ts';
@@ -78,12 +78,4 @@ async function bypassedData(storage: Storage, directory: string): Promise<Failur
   if (!(await bypassesData(storage, directory))) return undefined;
   const text = `${directory} holds a member in the built-in storage, but this program's own storage is empty. Restore a backup with this program into another --data-dir, or choose another one to start empty.`;
   return failure('E_DATA_DIR', text, 78);
-}
-
-/** True if the storage is empty although the directory holds a member of the built-in storage. */
-export async function bypassesData(storage: Storage, directory: string): Promise<boolean> {
-  if (storage.readMember === undefined || ownerOf(directory) === undefined) return false;
-  const stored = await readStored(storage);
-  // The start reports a storage that cannot be read, or repairs it.
-  return !isFailure(stored) && stored.owner === undefined;
 }
