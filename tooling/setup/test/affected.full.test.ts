@@ -13,6 +13,9 @@ test.each([
     /raft\/ |\.\/packages\/(?:quorum|interface)|clients|compat\/|packing/u,
   ],
   ['apps/lock/src/main.ts', 'apps/lock/ =./tests/integration', /integration\/ |packages\/raft|clients|packing/u],
+  ['packages/raft/src/raft.ts', 'lint packages/raft/ seeds.test matrix.test', /dependents|clients|packing/u],
+  ['packages/storage-file/src/index.ts', 'packages/storage-file/ seeds.test matrix.test', /dependents/u],
+  ['.gitignore', 'format tidy', /dependents/u],
   ['tsconfig.base.json', '=./packages/interface =./tooling/tidy', /\/ |clients|packing/u],
   ['tooling/pack-check/prepack.mjs', 'tooling/pack-check/ packing', /clients/u],
   ['packages/quorum/test/tally.test.ts', 'tally.test', /dependents/u],
@@ -25,6 +28,7 @@ test.each([
 test.each([
   ['packages/quorum/src/index.ts', 'packages/raft/ apps/kv/ tests/integration/ lint compat packing', /packages\/interface/u],
   ['apps/lock/src/main.ts', 'tests/integration/ tests/interop/ kazoo compat packing', /packages\/raft\/ |jetcd/u],
+  ['packages/raft/src/raft.ts', 'packages/raft/ apps/kv/ compat packing', /packages\/interface/u],
   ['tsconfig.base.json', 'packages/interface/ tooling/tidy/ jetcd kazoo compat packing', /\.ts \S+\.test\.ts/u],
   ['packages/raft/README.md', 'format tidy named-scripts packing packages/raft/README.md', /\/ |lint|compat|clients|manual/u],
   ['README.md', 'published-matrix under-faults packing', /\/ |causes|clients/u],

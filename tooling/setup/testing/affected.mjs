@@ -13,6 +13,12 @@ const git = (command, ...args) =>
     .slice(0, -1);
 const isDocument = (file) => /\.md$|^docs\//u.test(file) && !/\/(?:test|fixtures)\//u.test(file);
 const isTestCode = (file) => /(?:\/test\/.+|^tests\/support\/[^/]+)\.(?:ts|mjs)$/u.test(file);
+/** No test and no build reads these. */
+const isUnread = (file) => /^(?:\.gitignore|\.gitattributes)$/u.test(file);
+/** A part knows only its contract, and its own tests include the conformance suite for that. */
+const isPart = (folder) => /^packages\/(?:raft|multi-paxos|zab|failure-detector|transport-.*|storage-.*)$/u.test(folder ?? '');
+/** A few simulated seeds, and a real cluster of each combination of parts. */
+const testsOfParts = ['apps/sim/test/seeds.test.ts', 'tests/integration/test/combinations/matrix.test.ts'];
 const isPublic = (folder) => folder !== undefined && readJson(folder, 'package.json').private !== true;
 /** These tests read all others. */
 const testsOfTests = ['tooling/setup/test/nightly-parts.full.test.ts', 'tooling/vitest/test/turbo-inputs.full.test.ts'];
@@ -39,11 +45,14 @@ export function changedFiles(base) {
 
 /**
  * The steps of CI, reduced to what the changed files affect. A changed source selects all tests of its own package. Its dependents get only
- * their quick tests, unless `isThorough` asks for their other tests too, and for stock clients, upgrades and packing.
+ * their quick tests, unless `isThorough` asks for their other tests too, and for stock clients, upgrades and packing. The dependents of a part
+ * get only a few seeds and clusters.
  */
 export function stepsFor(changed, { isThorough = false } = {}) {
-  const others = changed.filter((file) => !isDocument(file) && !isTestCode(file));
-  const affected = foldersBuiltFrom(others.filter((file) => !file.includes('/test/')));
+  const others = changed.filter((file) => !isDocument(file) && !isTestCode(file) && !isUnread(file));
+  const sources = others.filter((file) => !file.includes('/test/'));
+  const ofParts = isThorough ? [] : sources.filter((file) => isPart(packageOf(file)));
+  const affected = foldersBuiltFrom(sources.filter((file) => !ofParts.includes(file)));
   const rebuilt = isThorough ? affected : [];
   // Tests find data such as golden traces by listing a folder, so all tests of its package run.
   const edited = others.flatMap((file) => packageOf(file) ?? []);
@@ -52,7 +61,7 @@ export function stepsFor(changed, { isThorough = false } = {}) {
   const all = git('ls-files', '--cached', '--others', '--exclude-standard').filter((file) => existsSync(join(root, file)));
   const read = [...withReaders(changed, all), ...(changed.some(isTestCode) ? testsOfTests : [])];
   const single = read.filter((file) => /\/test\/.*\.test\.ts$/u.test(file) && !whole.includes(packageOf(file)));
-  const tests = [...whole.map((folder) => `${folder}/`), ...single];
+  const tests = [...whole.map((folder) => `${folder}/`), ...single, ...(ofParts.length > 0 ? testsOfParts : [])];
   const isServed = (client) =>
     rebuilt.includes(`apps/${serviceOf(client)}`) ||
     edited.some((folder) => folder.endsWith('/interop')) ||
