@@ -14,12 +14,12 @@ import { buildStage } from './stage.mjs';
 import { packAll, packBundle, tarballOf, unpack } from './tarballs.mjs';
 
 const limitMs = 600_000;
-const patched = 'packages/failure-detector';
+const patched = ['interface', 'storage-file'];
 const ownName = ['--scope', '@acme', '--repository', 'https://git.example/acme/consensus'];
 
 /**
- * Makes two releases of a copy of the stage with the real commands, under another scope and to a registry on loopback: one of everything,
- * and one of a patch to a single package.
+ * Makes releases of a copy of the stage with the real commands, under another scope and to a registry on loopback: one of everything,
+ * and then patches of single packages.
  *
  * @param {{ stage: string, directory: string }} setup
  * @returns {Promise<{ title: string, problem?: string, note?: string }[]>}
@@ -40,8 +40,11 @@ export async function tryTwoReleases({ stage, directory }) {
       ['the waiting changesets give versions and changelogs', firstVersions],
       ['a release to a registry on loopback continues after a failure', publishEverything],
       ['no published file names the old scope or repository', readPublished],
-      ['a patch to failure-detector publishes only that package and the bundle', publishPatch],
-      ['the patch installs from the registry and runs alone', installPatch],
+      ...patched.map((name) => [
+        `a patch to ${name} publishes only that package and the bundle`,
+        () => publishPatch(trial, `packages/${name}`),
+      ]),
+      ['the patches run beside the older versions of the other packages', installPatches],
     ]) {
       const started = performance.now();
       try {
@@ -96,39 +99,52 @@ async function readPublished({ copy, project, registry }) {
   }
 }
 
-async function publishPatch(trial) {
+async function publishPatch(trial, folder) {
   const { copy, registry } = trial;
-  const { name } = readManifest(join(copy, patched));
-  appendFileSync(join(copy, patched, 'src', 'index.ts'), "export const patch = 'applied';\n");
+  const { name } = readManifest(join(copy, folder));
+  appendFileSync(join(copy, folder, 'src', 'index.ts'), "export const patch = 'applied';\n");
   writeFileSync(join(copy, '.changeset', 'patch.md'), `---\n'${name}': patch\n---\n\nA patch.\n`);
-  succeeded(await buildStage(copy, [patched]));
+  succeeded(await buildStage(copy, [folder]));
+  const all = () => [...publicPackages(copy).map(({ manifest }) => manifest), readManifest(copy)];
+  const countVersions = async () => (await Promise.all(all().map((one) => versionsAt(registry, one.name)))).flat().length;
+  const before = await countVersions();
   await versionAndPack(trial);
   const { problem, published } = await publish(trial);
   succeeded(problem);
-  const expected = [readManifest(join(copy, patched)), readManifest(copy)];
+  const expected = [readManifest(join(copy, folder)), readManifest(copy)];
   assert.deepEqual(published, expected.map(titleOf));
-  for (const { name: other } of [...publicPackages(copy).map(({ manifest }) => manifest), readManifest(copy)])
-    assert.equal((await versionsAt(registry, other)).length, expected.some((one) => one.name === other) ? 2 : 1, other);
+  assert.equal(await countVersions(), before + expected.length);
 }
 
-async function installPatch(trial) {
-  const { copy, project, registry } = trial;
-  const name = publishedName(readManifest(join(copy, patched)).name);
-  // The member was published before the patch, and must accept it.
-  const member = await (await fetch(`${registry.url}@acme/member/latest`)).json();
+/** `server` and its other dependencies were published before the patches, and must accept them. */
+async function installPatches(trial) {
+  const { project } = trial;
   mkdirSync(project);
-  writeJson(join(project, 'package.json'), {
-    private: true,
-    type: 'module',
-    dependencies: { [name]: member.dependencies[name] },
-  });
+  writeJson(join(project, 'package.json'), { private: true, type: 'module', dependencies: { '@acme/server': '0.1.0' } });
   await run(trial, 'npm', ['install'], project);
-  assert.deepEqual(readdirSync(join(project, 'node_modules', '@acme')), ['failure-detector', 'interface']);
-  assert.match(readFileSync(join(project, 'node_modules', name, 'CHANGELOG.md'), 'utf8'), /A patch\./);
-  const program = `import { patch, phiAccrual } from '${name}';\nconsole.log(patch, phiAccrual().name);\n`;
-  writeFileSync(join(project, 'main.js'), program);
-  assert.match(await run(trial, process.execPath, ['main.js'], project), /^applied phi/);
+  const scope = join(project, 'node_modules', '@acme');
+  for (const name of readdirSync(scope)) {
+    assert.equal(readManifest(join(scope, name)).version, patched.includes(name) ? '0.1.1' : '0.1.0', name);
+    assert.ok(!existsSync(join(scope, name, 'node_modules', '@acme')), `${name} has copies of its own`);
+  }
+  for (const name of patched) assert.match(readFileSync(join(scope, name, 'CHANGELOG.md'), 'utf8'), /A patch\./);
+  writeFileSync(join(project, 'main.js'), patchedMember);
+  assert.match(await run(trial, process.execPath, ['main.js'], project), /^applied applied 5$/m);
 }
+
+const patchedMember = `import { patch as ofInterface } from '@acme/interface';
+import { openMember } from '@acme/server';
+import { patch as ofStorage } from '@acme/storage-file';
+
+const state = { name: 'counter', initial: { total: 0 }, apply: (own, add) => (own.total += add) };
+const open = () => openMember({ name: 'n1', members: { n1: 'memory://n1' }, transport: 'memory', directory: 'data', state });
+const first = await open();
+await first.execute(2);
+await first.close();
+const second = await open();
+console.log(ofInterface, ofStorage, await second.execute(3));
+await second.close();
+`;
 
 async function versionAndPack(trial) {
   const { copy, tarballs } = trial;

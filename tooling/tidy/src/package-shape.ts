@@ -1,5 +1,6 @@
 import { publicPackages, type WorkspacePackage, workspacePackages } from './manifest.ts';
 import type { Finding, SourceFile } from './source-file.ts';
+import { kindOf } from './areas.ts';
 
 const sourceScripts: Readonly<Record<string, RegExp>> = {
   build: /^tsc -b(?: && vite build| && node \.\.\/\.\.\/tooling\/setup\/bundle\.mjs \.)?$/,
@@ -9,6 +10,15 @@ const sourceScripts: Readonly<Record<string, RegExp>> = {
   lint: /^oxlint && oxlint --type-aware src$/,
 };
 const publishConfig = JSON.stringify({ access: 'public', directory: '.cache/package', linkDirectory: false });
+
+const releasedAlone: ReadonlySet<string | undefined> = new Set([
+  'interface',
+  'quorum',
+  'replicated-log',
+  'links',
+  'core',
+  'adapter',
+]);
 
 /** Checks that the manifests of all public packages have the same form. */
 export function packageShape(files: readonly SourceFile[]): readonly Finding[] {
@@ -24,6 +34,7 @@ export function packageShape(files: readonly SourceFile[]): readonly Finding[] {
 /**
  * Checks that private packages have the version 0.0.0, and that dependencies are given as `workspace:^` or
  * `catalog:`. A public package pins those whose `internal` entry point it imports, because any release may change that entry point.
+ * No package pins a part, or a library of parts.
  */
 export function packageVersions(files: readonly SourceFile[]): readonly Finding[] {
   const findings: Finding[] = [];
@@ -38,7 +49,9 @@ export function packageVersions(files: readonly SourceFile[]): readonly Finding[
       report('peerDependencies: use dependencies; below 1.0 a peer turns every minor into a major');
     for (const [name, range] of Object.entries({ ...manifest.dependencies, ...manifest.devDependencies })) {
       const wanted = name.startsWith('@quorate/') ? rangeOf(name) : 'catalog:';
-      if (range !== wanted) report(`"${name}": "${range}": write "${wanted}"`);
+      if (wanted === 'workspace:*' && releasedAlone.has(kindOf(`packages/${name.slice('@quorate/'.length)}`)))
+        report(`"${name}/internal": use public names, so that a patch of that package can be released alone`);
+      else if (range !== wanted) report(`"${name}": "${range}": write "${wanted}"`);
     }
   }
   return findings;

@@ -64,10 +64,16 @@ test.each([
 });
 
 test('a package pins the one whose internal entry point it imports', () => {
-  const source = file('packages/raft/src/raft.ts', "import { a } from '@quorate/interface/internal';");
-  const asking = (range: string) => manifest('packages/raft', { dependencies: { '@quorate/interface': range } });
+  const source = file('packages/member/src/member.ts', "import { a } from '@quorate/replica/internal';");
+  const asking = (range: string) => manifest('packages/member', { dependencies: { '@quorate/replica': range } });
   expect(complaints(packageVersions, source, asking('workspace:^')).join()).toContain('write "workspace:*"');
   expect(complaints(packageVersions, source, asking('workspace:*'))).toEqual([]);
+});
+
+test.each(['interface', 'raft', 'storage-file'])('no package pins %s', (name) => {
+  const source = file('packages/server/src/index.ts', `import { a } from '@quorate/${name}/internal';`);
+  const asking = manifest('packages/server', { dependencies: { [`@quorate/${name}`]: 'workspace:*' } });
+  expect(complaints(packageVersions, source, asking).join()).toContain('released alone');
 });
 
 test('each public package has its own version', () => {
