@@ -1364,7 +1364,7 @@ importers:
         specifier: workspace:^
         version: link:../host
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
       '@quorate/links':
         specifier: workspace:^
@@ -1545,7 +1545,7 @@ importers:
         specifier: workspace:^
         version: link:../failure-detector
       '@quorate/interface':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../interface
       '@quorate/member':
         specifier: workspace:*

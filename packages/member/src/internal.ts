@@ -49,7 +49,7 @@ export { slownessSamples } from './slowness-samples.ts';
 export { gauge, prefixedGauge } from './gauge.ts';
 export { mix, mixText } from './state/plain-hash.ts';
 export type { MachineChecks } from './bootstrap/machine-checks.ts';
-export { type IdentityRequest, type MemberIdentity, resolveIdentity } from './bootstrap/member-identity.ts';
+export { type MemberIdentity, resolveIdentity } from './bootstrap/member-identity.ts';
 export { clusterIdOf, type ClusterMember, genesisOf, memberId, newDiskId, newIncarnationId } from './bootstrap/member-ids.ts';
 export {
   readStored,

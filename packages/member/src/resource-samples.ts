@@ -17,7 +17,7 @@ export function diskSamples(replicas: readonly Replica[], prefix: string): reado
   const disks = replicas.map(({ hooks }) => hooks.disk);
   // An idle replica has not looked since its last turn, and another program may have filled the disk.
   for (const disk of disks) disk.update();
-  const least = disks.reduce((bytes, { roomBytes = Infinity }) => Math.min(bytes, roomBytes), Infinity);
+  const least = disks.reduce((bytes, { roomBytes }) => Math.min(bytes, roomBytes), Infinity);
   return [
     gauge(
       `${prefix}_disk_room_bytes`,

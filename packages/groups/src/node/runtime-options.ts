@@ -40,9 +40,9 @@ export interface NodeRuntimeOptions extends Protocol {
   /** Default: the states have no memory limit. */
   readonly memory?: MemorySource | undefined;
   readonly onEvent: (event: NodeEvent) => void;
-  /** Whose terms the advice of the replicas uses. Default: `operator`. */
+  /** Whose terms the advice of the replicas uses. */
   readonly audience?: Audience | undefined;
-  /** Default: those of a program that calls `openNode`. */
+  /** Set by a service, whose users do not call `openNode`. */
   readonly terms?: NodeTerms | undefined;
   /** Makes the protocol of the groups from that of the directory. Default: `quiescing`. */
   readonly wrapCore?: (core: CoreKind<unknown>, codec: MessageCodec<unknown>) => Protocol;

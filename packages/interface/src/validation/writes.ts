@@ -88,7 +88,7 @@ export function checkChunks(chunks: readonly Uint8Array[], name: string): void {
   for (let i = 0; i < chunks.length; i++) checkChunk(chunks[i], 'a chunk');
 }
 
-/** Checks that the value is a `Uint8Array`. Unlike `checkBytes` it avoids `buffer`, which would move a small array off V8's heap. */
+/** Checks that the value is a `Uint8Array`. It avoids `buffer`, which would move a small array off V8's heap. */
 export function checkChunk(value: unknown, name: string): void {
   if (!isBytes(value)) refuse(name, 'a Uint8Array', value);
 }

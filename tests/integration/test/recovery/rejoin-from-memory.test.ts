@@ -81,7 +81,7 @@ test('a member that reaches nobody at its start does not vote under its old id, 
       setPeers() {},
       close: (done: () => void) => done(),
     });
-    await expect(cluster.openFounder('n3', { ...inMemory(cluster), joinTransport: unreachable as never })).rejects.toThrow(
+    await expect(cluster.openFounder('n3', { ...inMemory(cluster), joinTransport: unreachable })).rejects.toThrow(
       'E_MEMBER_WIPED',
     );
     expect(await (await cluster.openFounder('n3', inMemory(cluster))).execute(1, { timeoutMs: 30_000 })).toBe(2);

@@ -72,7 +72,10 @@ test("a group's snapshot fills a long link", async () => {
   const { cluster, timed } = await setUp();
   const group = cluster.get('n1').context.directory.named('g')!.id;
   for (const name of cluster.holders('g'))
-    cluster.get(name).context.replicas.of(group)!.replica!.hooks!.snapshot!(Infinity, () => {});
+    cluster
+      .get(name)
+      .context.replicas.of(group)!
+      .replica!.hooks.snapshot(Infinity, () => {});
   await cluster.run(cluster.node('n1').setPlacement('g', {}));
   await cluster.advance(1000);
   cluster.node('n1').move('g', { from: 'n3', to: 'far' }).catch(expect.unreachable);
