@@ -144,6 +144,7 @@ export class MemberStart<M> {
     const { history: known, ...identity } = resolved;
     const parts = program.partsFor(resolved);
     const diskId = newDiskId(host);
+    const graceMs = defaultGraceMs(electionTimeoutMs);
     const replica: Replica = createReplica<M>({
       ...replicaSettingsOf(options, program),
       ...parts,
@@ -151,7 +152,7 @@ export class MemberStart<M> {
       codec: this.codec,
       runtimeCodec,
       protocols: this.protocols,
-      graceMs: defaultGraceMs(electionTimeoutMs),
+      graceMs,
       history: { candidate: historyCandidateOf(diskId), known, onStored: (id) => selfRepair?.noteHistory(id) },
       repairs: selfRepair?.handler,
       onEvent(event) {
@@ -162,8 +163,8 @@ export class MemberStart<M> {
       },
       newDiskId: diskId,
       newLifeId: newIncarnationId(host),
-      // Self-healing uses a fixed timeout, because that strategy wrongly suspects a member least often.
-      ...(standbys.length > 0 && { healing: { standbys, afterMs, detector: fixedTimeout({ timeoutMs: electionTimeoutMs }) } }),
+      // Self-healing uses a fixed timeout, because that strategy wrongly suspects a member least often. It spans ten heartbeats.
+      ...(standbys.length > 0 && { healing: { standbys, afterMs, detector: fixedTimeout({ timeoutMs: graceMs }) } }),
     });
     return { replica, identity, diskId };
   }
