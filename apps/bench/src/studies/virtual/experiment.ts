@@ -60,7 +60,7 @@ export function runExperiment<Result>(setup: ExperimentSetup, script: (experimen
     crc32: setup.crc32 ?? portableCrc32,
     assembly: (context) => {
       const { stateMachine = kvStateMachine(), ...parts } = setup.parts(context);
-      const rest = { runtimeCodec, limits: {}, snapshotCount: 1_000_000, graceMs: setup.electionTimeoutMs };
+      const rest = { runtimeCodec, limits: {}, snapshotCount: 1_000_000 };
       return { ...rest, stateMachine, stateHash: () => stateMachine.stateHash?.() ?? 0, ...parts };
     },
     isUnique: () => false,

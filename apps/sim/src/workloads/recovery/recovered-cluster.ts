@@ -154,7 +154,6 @@ export class RecoveredCluster {
       stateMachine: parts.stateMachine,
       snapshotCount: parts.snapshotCount,
       limits: parts.limits,
-      graceMs: this.scene.plan.electionTimeoutMs,
       transport: world.network.transport(process, address, this.urlOf(id)),
       onEvent: (event) => this.failed(event.type === 'fatal' ? event.failure : undefined),
     });

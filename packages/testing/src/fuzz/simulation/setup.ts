@@ -5,6 +5,7 @@ import type { MessageCodec, StateMachine, Storage } from '@quorate/interface';
 import type { Assembly, AssemblyContext, Plan, SimulationSetup } from '@quorate/simulator';
 import { withoutWindows } from '@quorate/simulator/internal';
 import { fileStorage } from '@quorate/storage-file';
+import { defaultGraceMs } from '@quorate/runtime/internal';
 import { HandleCodec } from './handle-codec.ts';
 import type { SimulatedProtocol } from './protocols.ts';
 
@@ -71,8 +72,8 @@ export function assembly(
       limits: plan.limits,
       snapshotCount: plan.snapshotCount,
       scrubIntervalMs: plan.scrubIntervalMs,
-      graceMs: plan.electionTimeoutMs,
-      detector: fixedTimeout({ timeoutMs: plan.electionTimeoutMs }),
+      graceMs: defaultGraceMs(plan.electionTimeoutMs),
+      detector: fixedTimeout({ timeoutMs: defaultGraceMs(plan.electionTimeoutMs) }),
     };
   };
 }
