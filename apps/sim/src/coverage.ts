@@ -6,10 +6,10 @@ import { leaderChanges } from './leader-changes.ts';
 import { lifecycleMarks, memberOnlyMarks } from './lifecycle/lifecycle-marks.ts';
 import type { LifecycleMark } from './lifecycle/lifecycle-marks.ts';
 import { baseWorkload } from './workloads/base-workload.ts';
-import { healthMarks } from './workloads/health/health-marks.ts';
-import { nodeMarks, releaseMarks, shardMarks } from './nodes/node-marks.ts';
-import type { NodeMark, ShardMark } from './nodes/node-marks.ts';
-import { runsOnNodes } from './nodes/node-plan.ts';
+import { healthMarks } from './optional/health/health-marks.ts';
+import { nodeMarks, releaseMarks, shardMarks } from './optional/nodes/cluster/node-marks.ts';
+import type { NodeMark, ShardMark } from './optional/nodes/cluster/node-marks.ts';
+import { runsOnNodes } from './optional/nodes/cluster/node-plan.ts';
 import { isSlowHandOver, slowLeaderMark } from './slow-member.ts';
 import { mutationMarks } from './workloads/mutations/mutation-marks.ts';
 

@@ -4,7 +4,7 @@ import type { RecordEngine } from '@quorate/shards';
 import type { SimMedium } from '@quorate/simulator';
 import { readCommit, writeCommit } from '../engines/engine-files.ts';
 import type { EngineSetting } from '../engines/model-engine.ts';
-import { ModelDisk } from '../workloads/shards/engine/model-disk.ts';
+import { ModelDisk } from '../engines/model-disk.ts';
 
 /** A disk that can be mounted on any machine. */
 export interface Volume {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeMarks } from '../../src/nodes/node-marks.ts';
+import { nodeMarks } from '../../src/optional/nodes/cluster/node-marks.ts';
 import { protocolNames } from '../../src/protocols.ts';
 import { allOfThemMs, seedRunner } from '../fixtures/seeds.ts';
 

@@ -1,7 +1,7 @@
 import { Ledger } from '@quorate/simulator';
 import { describe, expect, test } from 'vitest';
-import { ListHistories } from '../../src/workloads/groups/list-histories.ts';
-import type { ListState } from '../../src/workloads/groups/list-machine.ts';
+import { ListHistories } from '../../src/optional/nodes/groups/list-histories.ts';
+import type { ListState } from '../../src/optional/nodes/groups/list-machine.ts';
 
 const state = (length: number, group = 1): ListState => ({ group, length, hash: length * 100 });
 

@@ -1,7 +1,7 @@
 import { Ledger } from '@quorate/simulator';
 import { describe, expect, test } from 'vitest';
-import { KeySet } from '../../src/workloads/shards/list-records.ts';
-import { RecordHistory } from '../../src/workloads/shards/record-history.ts';
+import { KeySet } from '../../src/optional/nodes/shards/list-records.ts';
+import { RecordHistory } from '../../src/optional/nodes/shards/record-history.ts';
 
 const keys = new KeySet(2);
 const [list = '', flag = ''] = [...keys.flags].flat();

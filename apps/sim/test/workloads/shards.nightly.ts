@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shardMarks } from '../../src/nodes/node-marks.ts';
+import { shardMarks } from '../../src/optional/nodes/cluster/node-marks.ts';
 import { protocolNames } from '../../src/protocols.ts';
 import { subjectOf } from '../../src/subject.ts';
 import { plansWith } from '../fixtures/plans-with.ts';

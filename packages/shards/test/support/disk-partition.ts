@@ -1,7 +1,7 @@
 import { isFailure } from '@quorate/interface';
 import type { CheckpointExport, Failure } from '@quorate/interface';
 import { VirtualTime } from '@quorate/simulator';
-import { ModelDisk } from '../../../../apps/sim/src/workloads/shards/engine/model-disk.ts';
+import { ModelDisk } from '../../../../apps/sim/src/engines/model-disk.ts';
 import { DurablePartition } from '../../src/engine/durable-partition.ts';
 import { RecordStore } from '../../src/engine/record-store.ts';
 import { bytesIn, store as kind, TestPartition } from './machine.ts';
