@@ -1,23 +1,18 @@
 import { fileURLToPath } from 'node:url';
-import { mergeCommand, remoteCommand } from '../remote/remote-commands.ts';
 import { Refusal } from '../studies/virtual/study.ts';
 import { virtualStudies } from '../studies/virtual/studies.ts';
 import { calibrateCommand } from './calibrate-command.ts';
 import { parseCommandLine } from './command-line.ts';
 import { compareCommand } from './compare-command.ts';
-import { embeddedCommand } from './embedded-command.ts';
-import { groupsCommand, shardsCommand } from './groups-command.ts';
-import { overloadCommand } from './overload-command.ts';
 import { overwrittenFiles } from './overwritten-files.ts';
 import { reportCommand } from './report-command.ts';
-import { scorecardCommand } from './scorecard-command.ts';
 import { studyCommand } from './study-command.ts';
 import { internalExit, unavailableExit, usageExit } from './exit-codes.ts';
 import type { CommandIo } from './command-io.ts';
-import { versusCommand } from './versus-command.ts';
 import { ignoredFlags } from './ignored-flags.ts';
 import { syncDelaySetting } from './run-settings.ts';
 import { areSyncsDelayed, runWithSyncDelay } from '../systems/disk/sync-delay.ts';
+import { productStudies } from './product-studies.ts';
 
 /** Runs the command that `argv` names, and returns its exit code. */
 export async function benchProgram(argv: readonly string[], io: CommandIo): Promise<number> {
@@ -42,23 +37,10 @@ export async function benchProgram(argv: readonly string[], io: CommandIo): Prom
         return await calibrateCommand(argv, line.values, io);
       case 'compare':
         return await compareCommand(argv, line, io);
-      case 'groups':
-        return await groupsCommand(argv, line.values, io);
-      case 'shards':
-        return await shardsCommand(argv, line.values, io);
-      case 'overload':
-        return await overloadCommand(argv, line.values, io);
-      case 'run':
-        return await remoteCommand(argv, line.values, io);
-      case 'merge':
-        return await mergeCommand(line.operands ?? [], line.values, io);
       case 'report':
         return reportCommand(line.values, io);
       default:
-        if (line.values.get('embedded') === true) return await embeddedCommand(argv, line, io);
-        return line.values.get('all') === true || line.given.has('parts')
-          ? await scorecardCommand(argv, line, io)
-          : await versusCommand(argv, line.values, io);
+        return await productStudies[line.kind](argv, line, io);
     }
   } catch (error) {
     if (error instanceof Refusal) {
