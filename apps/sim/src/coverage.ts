@@ -6,12 +6,11 @@ import { leaderChanges } from './leader-changes.ts';
 import { lifecycleMarks, memberOnlyMarks } from './lifecycle/lifecycle-marks.ts';
 import type { LifecycleMark } from './lifecycle/lifecycle-marks.ts';
 import { baseWorkload } from './workloads/base-workload.ts';
-import { healthMarks } from './optional/health/health-marks.ts';
-import { nodeMarks, releaseMarks, shardMarks } from './optional/nodes/cluster/node-marks.ts';
-import type { NodeMark, ShardMark } from './optional/nodes/cluster/node-marks.ts';
-import { runsOnNodes } from './optional/nodes/cluster/node-plan.ts';
+import { runsOnNodes } from './workloads/base-workload.ts';
 import { isSlowHandOver, slowLeaderMark } from './slow-member.ts';
 import { mutationMarks } from './workloads/mutations/mutation-marks.ts';
+import { registeredMarks } from './optional/registered-marks.ts';
+import type { RegisteredMark } from './optional/registered-marks.ts';
 
 // These coverage points apply to every protocol. All names in this file are keys of JSON reports, so they must not change.
 const commonMarks = [
@@ -170,12 +169,10 @@ export type CoveragePoint =
   | (typeof quiesceMarks)[number]
   | LockMark
   | ZooKeeperMark
-  | HealthMark
   | MutationMark
   | EngineMark
   | LifecycleMark
-  | NodeMark
-  | ShardMark;
+  | RegisteredMark;
 
 /** Counts a coverage point of the key-value workload. */
 export type CountKvMark = (mark: (typeof kvMarks)[number]) => void;
@@ -186,20 +183,13 @@ export type LockMark = (typeof lockMarks)[number];
 /** A coverage point of the ZooKeeper clients. */
 export type ZooKeeperMark = (typeof zooKeeperMarks)[number];
 
-/** A coverage point of the health workload. */
-export type HealthMark = (typeof healthMarks)[number];
-
 /** A coverage point of the mutations workload. */
 export type MutationMark = (typeof mutationMarks)[number];
 
 const workloadMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {
   lock: [...lockMarks, ...zooKeeperMarks],
-  health: healthMarks,
   mutations: mutationMarks,
-  groups: nodeMarks,
-  shards: shardMarks,
-  'groups-heavy': [...nodeMarks, ...releaseMarks],
-  'shards-heavy': [...shardMarks, ...releaseMarks],
+  ...registeredMarks,
 };
 
 const ownMarks: Readonly<Record<string, readonly CoveragePoint[]>> = {

@@ -9,7 +9,7 @@ export { protocolNamed } from './protocols.ts';
 export type { ProtocolUnderTest } from './protocols.ts';
 export { planOf, runSeed } from './run-seed.ts';
 export type { SeedReport, SeedRun } from './run-seed.ts';
-export type { ServiceUnderTest } from './services.ts';
+export type { ServiceUnderTest } from './service-under-test.ts';
 export type { CheckedWorkload, HistoryCheckResult, UnknownCall } from './workloads/workload.ts';
 export { shrinkPlan } from '@quorate/testing/seeds';
 export type { ShrinkResult, ShrinkOptions, ShrinkStep } from '@quorate/testing/seeds';

@@ -14,7 +14,7 @@ import { protocolFor, quiesceObservers } from './quiesce/quiescing-run.ts';
 import { scrubObservers } from './scrub/scrub-observers.ts';
 import { withScrub } from './scrub/with-scrub.ts';
 import { kvUnderTest, partitionsUnderTest } from './services.ts';
-import type { ServiceUnderTest } from './services.ts';
+import type { ServiceUnderTest } from './service-under-test.ts';
 import { hasSlowMember } from './slow-member.ts';
 import type { CheckedWorkload, UnknownCall } from './workloads/workload.ts';
 

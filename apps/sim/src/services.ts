@@ -1,23 +1,12 @@
-import { encodeText, invariant } from '@quorate/interface';
+import { invariant } from '@quorate/interface';
 import { kvStateMachine, Method } from '@quorate/kv/state-machine';
 import { lockCommands, lockStateMachine } from '@quorate/lock/state-machine';
 import { encodeCommand, wholeState } from '@quorate/member/internal';
-import type { Plan, SimulationContext } from '@quorate/simulator';
-import type { SimulatedService } from '@quorate/testing/seeds';
 import { lifecycleNames } from './lifecycle/lifecycle-plan.ts';
 import { scheduleNarrowLinks } from './narrow/narrow-links.ts';
 import { narrowPlan } from './narrow/narrow-plan.ts';
-import { heavyPlan } from './optional/nodes/cluster/heavy-plan.ts';
-import type { NodeBugs } from './optional/nodes/cluster/node-cluster.ts';
-import { nodePlan } from './optional/nodes/cluster/node-plan.ts';
 import { scheduleLastingPartition } from './partitions/lasting-partition.ts';
 import { partitionPlan } from './partitions/partition-plan.ts';
-import type { ProtocolUnderTest } from './protocols.ts';
-import { GroupsWorkload } from './optional/nodes/groups/groups-workload.ts';
-import { appendCommand, ListMachine } from './optional/nodes/groups/list-machine.ts';
-import { hashedHealthMachine } from './optional/health/health-machine.ts';
-import { HealthWorkload } from './optional/health/health-workload.ts';
-import { isKeyWrite } from './optional/health/sessions/session-client.ts';
 import { encodeNoopTxn, encodeWholeRange } from './workloads/kv/kv-codec.ts';
 import { KvWorkload } from './workloads/kv/kv-workload.ts';
 import { lightPlan } from './workloads/light-plan.ts';
@@ -27,22 +16,8 @@ import { bankPlan } from './workloads/mutations/bank-plan.ts';
 import { MutationsWorkload } from './workloads/mutations/mutations-workload.ts';
 import type { MutationBugs } from './workloads/mutations/mutations-workload.ts';
 import { withRecovery } from './workloads/recovery/with-recovery.ts';
-import { shardPlan } from './optional/nodes/shards/shard-plan.ts';
-import { ShardsWorkload } from './optional/nodes/shards/shards-workload.ts';
-import type { ShardBugs } from './optional/nodes/shards/shards-workload.ts';
-import type { CheckedWorkload } from './workloads/workload.ts';
-
-/** A replicated service as the simulation sees it: its state machine and its workload. */
-export interface ServiceUnderTest extends SimulatedService {
-  /** The value of `--workload` that selects the service. */
-  readonly name: string;
-  /** The default of `--seconds` for `run`, `replay`, `shrink` and `view`. Default: 60. */
-  readonly seconds?: number;
-  /** Turns the plan that a seed gives plain members into this service's. Default: it stays as it is. */
-  readonly adaptPlan?: (plan: Plan) => Plan;
-  /** Creates the workload. If `protocol` is given, the workload may start further clusters to test disaster recovery. */
-  workload(scene: SimulationContext, protocol?: ProtocolUnderTest): CheckedWorkload;
-}
+import type { ServiceUnderTest } from './service-under-test.ts';
+import { registered } from './optional/registered.ts';
 
 /** The key-value store, which is the default service. */
 export const kvUnderTest: ServiceUnderTest = {
@@ -69,48 +44,6 @@ export const lockUnderTest: ServiceUnderTest = {
   workload: (scene, protocol) => withRecovery(new LockWorkload(scene), { scene, protocol }),
 };
 
-/** The health-check service, with its agents. */
-export const healthUnderTest: ServiceUnderTest = {
-  name: 'health',
-  stateMachine: hashedHealthMachine,
-  isUnique: isKeyWrite,
-  // No session has this id, so the command changes nothing.
-  loadCommand: (ordinal, bytes) =>
-    encodeText(JSON.stringify({ op: 'destroySession', id: `load ${ordinal} `.padEnd(bytes, '.') })),
-  workload: (scene) => new HealthWorkload(scene),
-};
-
-/** Returns the service of many groups on whole nodes. `bugs` is called for each run. */
-export function groupsUnderTest(bugs: () => NodeBugs = () => ({})): ServiceUnderTest {
-  return {
-    name: 'groups',
-    seconds: 8,
-    adaptPlan: nodePlan,
-    stateMachine: () => new ListMachine(0, () => undefined),
-    // This concerns the directory, whose commands are repeated.
-    isUnique: () => false,
-    loadCommand: appendCommand,
-    workload(scene, protocol) {
-      invariant(protocol !== undefined, 'nodes need a protocol');
-      return new GroupsWorkload(scene, protocol, bugs());
-    },
-  };
-}
-
-/** Returns the service of spaces on whole nodes. */
-export function shardsUnderTest(bugs: ShardBugs = {}): ServiceUnderTest {
-  return {
-    ...groupsUnderTest(),
-    name: 'shards',
-    seconds: 3,
-    adaptPlan: shardPlan,
-    workload(scene, protocol) {
-      invariant(protocol !== undefined, 'nodes need a protocol');
-      return new ShardsWorkload(scene, protocol, bugs);
-    },
-  };
-}
-
 /** Returns the service of a plain state with mutations. */
 export function mutationsUnderTest(bugs: MutationBugs = {}): ServiceUnderTest {
   return {
@@ -133,16 +66,8 @@ export function mutationsUnderTest(bugs: MutationBugs = {}): ServiceUnderTest {
 const services: readonly ServiceUnderTest[] = [
   kvUnderTest,
   lockUnderTest,
-  healthUnderTest,
-  groupsUnderTest(),
-  shardsUnderTest(),
+  ...registered.flatMap(({ workloads }) => workloads),
   mutationsUnderTest(),
-];
-
-/** These check ten times as many calls in a seed, during rolling upgrades and rollbacks. */
-const heavyServices: readonly ServiceUnderTest[] = [
-  { ...groupsUnderTest(), name: 'groups-heavy', seconds: 15, adaptPlan: (plan) => heavyPlan(nodePlan(plan), 8) },
-  { ...shardsUnderTest(), name: 'shards-heavy', seconds: 15, adaptPlan: (plan) => heavyPlan(shardPlan(plan), 6) },
 ];
 
 /** The store under a partition that does not heal, but leaves a majority fully connected. */
@@ -175,7 +100,7 @@ const allServices: readonly ServiceUnderTest[] = [
   { ...kvUnderTest, name: 'kv-light', adaptPlan: lightPlan },
   partitionsUnderTest,
   narrowUnderTest,
-  ...heavyServices,
+  ...registered.flatMap(({ variants = [] }) => variants),
 ];
 
 /** The workloads of a campaign, the default first. */

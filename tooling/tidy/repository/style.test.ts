@@ -17,7 +17,7 @@ import { oneTitle, readmeHeadings } from '../src/documents/readmes.ts';
 import { repositoryFiles, repositorySizes } from '../src/repository-files.ts';
 import { shellBlocks } from '../src/documents/shell-blocks.ts';
 import type { Check } from '../src/source-file.ts';
-import { crowdedFolders, importCycles } from '../src/structure.ts';
+import { crowdedFolders, importCycles, optionalParts } from '../src/structure.ts';
 
 const files = repositoryFiles();
 
@@ -50,6 +50,7 @@ const rules: Readonly<Record<string, Check>> = {
   'shell blocks name their test': shellBlocks,
   'the list of errors is whole': errorCodes,
   'source folders are small': crowdedFolders,
+  'what is optional is a leaf': optionalParts,
   'import cycles are small': importCycles,
   'file names say what is inside': fileNames,
   'a file is named after its one export': mainExports,

@@ -29,6 +29,17 @@ export function importCycles(files: readonly SourceFile[]): readonly Finding[] {
   return findings;
 }
 
+/** Finds imports that reach into a part below `src/optional` from outside it, other than those of the files that register it. */
+export function optionalParts(files: readonly SourceFile[]): readonly Finding[] {
+  const partOf = (path: string): string | undefined => /^.*\/src\/optional\/[^/]+\//u.exec(path)?.[0];
+  const others = files.filter((file) => isSource(file) && !/\/src\/optional\/registered[^/]*$/u.test(file.path));
+  return others.flatMap((file) =>
+    relativeImports(file)
+      .filter((target) => ![undefined, partOf(file.path)].includes(partOf(target)))
+      .map((target) => ({ path: file.path, line: 1, message: `${target} is optional: get it through optional/registered.ts` })),
+  );
+}
+
 function relativeImports(file: SourceFile): readonly string[] {
   return importsOf(file).flatMap(({ from }) => (from.startsWith('.') ? [posix.join(posix.dirname(file.path), from)] : []));
 }

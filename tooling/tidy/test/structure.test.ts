@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { crowdedFolders, importCycles } from '../src/structure.ts';
+import { crowdedFolders, importCycles, optionalParts } from '../src/structure.ts';
 import { complaints, file } from './sample.ts';
 
 /** Files of which each imports a type of the next. In a ring, the last imports the first. */
@@ -17,4 +17,15 @@ test('an import cycle has at most 8 files, and is reported once', () => {
   expect(complaints(importCycles, ...chain(8, true))).toEqual([]);
   expect(complaints(importCycles, ...chain(20, false))).toEqual([]);
   expect(complaints(importCycles, ...chain(9, true))).toEqual([expect.stringContaining('cycle of 9 files')]);
+});
+
+test.each([
+  ['coverage.ts', './optional/health/marks.ts', 1],
+  ['optional/nodes/plan.ts', '../health/marks.ts', 1],
+  ['optional/health/workload.ts', './marks.ts', 0],
+  ['optional/health/workload.ts', '../../coverage.ts', 0],
+  ['optional/registered.ts', './health/marks.ts', 0],
+  ['coverage.ts', './optional/registered.ts', 0],
+])('%s importing %s has %i findings about optional parts', (path, from, count) => {
+  expect(complaints(optionalParts, file(`apps/sim/src/${path}`, `import { a } from '${from}';`))).toHaveLength(count);
 });

@@ -2,7 +2,7 @@ import { flagValues, parseSubcommand } from '@quorate/server/internal';
 import type { FlagDefinition, FlagValue } from '@quorate/server/service';
 import type { Subcommand } from '@quorate/server/internal';
 import { lifecycleNames, lifecycleSeconds } from '../lifecycle/lifecycle-plan.ts';
-import { runsOnNodes } from '../optional/nodes/cluster/node-plan.ts';
+import { runsOnNodes } from '../workloads/base-workload.ts';
 import { serviceNamed } from '../services.ts';
 import { parseShard } from '../campaign/shard.ts';
 import {

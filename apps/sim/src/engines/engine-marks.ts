@@ -1,4 +1,4 @@
-import { runsOnNodes } from '../optional/nodes/cluster/node-plan.ts';
+import { runsOnNodes } from '../workloads/base-workload.ts';
 
 /** The coverage points of states on disk. The names are keys of JSON reports, so they must not change. */
 export const engineMarks = [

@@ -4,9 +4,6 @@ import { commitGate, hastyRead, sendGates } from './core-bugs.ts';
 import { damageBugs } from './damage-bugs.ts';
 import { engineBugs } from './engine-bugs.ts';
 import { expectedInvariants } from './expected-invariants.ts';
-import { groupBugs } from '../optional/nodes/bugs/group-bugs.ts';
-import { halfFailureBugs } from '../optional/nodes/bugs/half-failure-bugs.ts';
-import { healthBugs } from '../optional/health/health-bugs.ts';
 import type { InjectedBug, KnownBug } from './injected-bug.ts';
 import { forgottenCommand, kvBugs } from './kv-bugs.ts';
 import { readBugs, workInVain } from './load-bugs.ts';
@@ -15,16 +12,11 @@ import { lockModeBugs } from './lock-mode-bugs.ts';
 import { mutationBugs } from './mutation-bugs.ts';
 import { stoppedLeaderClock } from './stopped-leader-clock.ts';
 import { recoveryBugs } from './recovery-bugs.ts';
-import { salvageBugs } from '../optional/nodes/bugs/salvage-bugs.ts';
 import { scenarioBugs } from './scenario-bugs.ts';
-import { diskPartitionBugs } from '../optional/nodes/bugs/disk-partition-bugs.ts';
-import { mergeBugs } from '../optional/nodes/bugs/merge-bugs.ts';
-import { restoreBugs } from '../optional/nodes/bugs/restore-bugs.ts';
-import { shardBugs } from '../optional/nodes/bugs/shard-bugs.ts';
-import { spaceSnapshotBugs } from '../optional/nodes/bugs/space-snapshot-bugs.ts';
 import { doubleVote, durableEarly, keptTail } from './storage-bugs.ts';
 import { incarnationsNotCompared, lostFrame, swappedFrames } from './transport-bugs.ts';
 import { znodeBugs } from './znode-bugs.ts';
+import { registered } from '../optional/registered.ts';
 
 /** The range is wide, so that a change of timing only moves the seed that reveals a bug. */
 const searchedSeeds = Array.from({ length: 200 }, (_, i) => i + 1);
@@ -49,17 +41,9 @@ const knownBugs: readonly KnownBug[] = [
   ...lockModeBugs,
   ...znodeBugs,
   ...recoveryBugs,
-  ...healthBugs,
-  ...groupBugs,
-  ...halfFailureBugs,
-  ...shardBugs,
-  ...mergeBugs,
-  ...spaceSnapshotBugs,
+  ...registered.flatMap(({ bugs }) => bugs),
   ...damageBugs,
-  ...restoreBugs,
-  ...salvageBugs,
   ...engineBugs,
-  ...diskPartitionBugs,
   ...mutationBugs,
 ];
 

@@ -1,5 +1,5 @@
 import type { InvariantName, Plan, BugInjectors } from '@quorate/simulator';
-import type { ServiceUnderTest } from '../services.ts';
+import type { ServiceUnderTest } from '../service-under-test.ts';
 
 /**
  * A known bug that is injected to test the checks, together with the runs that reveal it. Bugs are injected by decorating

@@ -5,7 +5,7 @@ import type { PresentedKey } from '@quorate/lock/internal';
 import { LockWorkload } from '../workloads/lock/lock-workload.ts';
 import { recoveryOf, withRecovery } from '../workloads/recovery/with-recovery.ts';
 import { lockUnderTest } from '../services.ts';
-import type { ServiceUnderTest } from '../services.ts';
+import type { ServiceUnderTest } from '../service-under-test.ts';
 import { busyLocks } from './decorate-machine.ts';
 import type { KnownBug } from './injected-bug.ts';
 

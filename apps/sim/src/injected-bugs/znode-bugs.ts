@@ -5,7 +5,7 @@ import type { Plan } from '@quorate/simulator';
 import { LockWorkload } from '../workloads/lock/lock-workload.ts';
 import { isOfTree, loggedCommand, sequenceAt } from '../workloads/zookeeper/logged-command.ts';
 import { lockUnderTest } from '../services.ts';
-import type { ServiceUnderTest } from '../services.ts';
+import type { ServiceUnderTest } from '../service-under-test.ts';
 import type { KnownBug } from './injected-bug.ts';
 import { baselinePlan } from './baseline-plan.ts';
 

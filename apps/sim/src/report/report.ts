@@ -11,7 +11,7 @@ import { engineMarksOf } from '../engines/engine-marks.ts';
 import type { BugDetectionReport } from '../injected-bugs/detect.ts';
 import { lifecycleNames } from '../lifecycle/lifecycle-plan.ts';
 import { baseWorkload } from '../workloads/base-workload.ts';
-import { runsOnNodes } from '../optional/nodes/cluster/node-plan.ts';
+import { runsOnNodes } from '../workloads/base-workload.ts';
 import { kvUnderTest } from '../services.ts';
 import type { SubjectNames } from '../subject.ts';
 import type { Checkout } from './checkout.ts';

@@ -3,7 +3,7 @@ import { faultKinds } from '@quorate/simulator';
 import { referencePlan } from '@quorate/simulator/internal';
 import type { NodeAction, Plan } from '@quorate/simulator';
 import { parseKind } from '../lifecycle/lifecycle-plan.ts';
-import { defaultNodes, isNodeActionKind } from '../optional/nodes/cluster/node-plan.ts';
+import { defaultNodes, isNodeActionKind } from './node-actions.ts';
 
 /** The optional fields of a plan. */
 const optionalFields: Readonly<Record<OptionalKey<Plan>, true>> = {

@@ -10,3 +10,8 @@ const bases: ReadonlyMap<string, string> = new Map([
 export function baseWorkload(name: string): string {
   return bases.get(name) ?? name;
 }
+
+/** True for the workloads whose members are whole nodes. */
+export function runsOnNodes(workload: unknown): boolean {
+  return typeof workload === 'string' && ['groups', 'shards'].includes(baseWorkload(workload));
+}

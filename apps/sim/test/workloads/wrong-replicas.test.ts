@@ -3,7 +3,7 @@ import { only } from '../../src/optional/nodes/bugs/shard-bugs.ts';
 import { nodeCrc32 } from '../../src/node-crc32.ts';
 import { protocolNamed } from '../../src/protocols.ts';
 import { planOf, runSeed } from '../../src/run-seed.ts';
-import { shardsUnderTest } from '../../src/services.ts';
+import { shardsUnderTest } from '../../src/optional/nodes/node-services.ts';
 import type { ShardBugs } from '../../src/optional/nodes/shards/shards-workload.ts';
 
 const protocol = protocolNamed('raft') ?? expect.unreachable();

@@ -1,8 +1,8 @@
 import { startAgent } from '@quorate/health/internal';
 import type { Command, HealthStateMachine } from '@quorate/health/internal';
 import { encodeText } from '@quorate/interface';
-import { healthUnderTest } from '../../services.ts';
-import type { ServiceUnderTest } from '../../services.ts';
+import { healthUnderTest } from './health-service.ts';
+import type { ServiceUnderTest } from '../../service-under-test.ts';
 import { commandOf, hashedHealthMachine } from './health-machine.ts';
 import { HealthWorkload } from './health-workload.ts';
 import { baselinePlan } from '../../injected-bugs/baseline-plan.ts';

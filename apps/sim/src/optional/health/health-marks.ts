@@ -19,3 +19,6 @@ export const healthMarks = [
   'late order met a closed connection',
   'snapshot installed under a running agent',
 ] as const;
+
+/** A coverage point of the health workload. */
+export type HealthMark = (typeof healthMarks)[number];

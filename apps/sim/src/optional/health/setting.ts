@@ -1,5 +1,5 @@
 import type { InvariantName, SimulationContext } from '@quorate/simulator';
-import type { HealthMark } from '../../coverage.ts';
+import type { HealthMark } from './health-marks.ts';
 
 /** What all parts of the health workload share. */
 export interface Setting extends SimulationContext {

@@ -3,7 +3,7 @@ import type { IndexRange, SharedStorage } from '@quorate/interface';
 import type { Plan } from '@quorate/simulator';
 import type { NodeBugs } from '../cluster/node-cluster.ts';
 import { endsWithStaleCopy } from '../cluster/recovery.ts';
-import { groupsUnderTest } from '../../../services.ts';
+import { groupsUnderTest } from '../node-services.ts';
 import { withoutFeatures } from '../../../injected-bugs/baseline-plan.ts';
 import type { KnownBug } from '../../../injected-bugs/injected-bug.ts';
 

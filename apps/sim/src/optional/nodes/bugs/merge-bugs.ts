@@ -1,5 +1,5 @@
 import { neighborsOf, propose } from '@quorate/groups/internal';
-import type { NodeActionKind } from '../cluster/node-plan.ts';
+import type { NodeActionKind } from '../../../shrink/node-actions.ts';
 import type { KnownBug } from '../../../injected-bugs/injected-bug.ts';
 import { only, shardBug } from './shard-bugs.ts';
 

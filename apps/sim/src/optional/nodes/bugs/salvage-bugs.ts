@@ -1,6 +1,6 @@
 import { at, noops } from '@quorate/interface';
 import type { Journal } from '@quorate/interface';
-import { shardsUnderTest } from '../../../services.ts';
+import { shardsUnderTest } from '../node-services.ts';
 import type { SalvageBugs } from '../shards/salvage/salvage-trials.ts';
 import { changeLog, without } from '../shards/salvage/survivor-copy.ts';
 import { baselinePlan } from '../../../injected-bugs/baseline-plan.ts';

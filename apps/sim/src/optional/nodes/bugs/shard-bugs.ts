@@ -1,8 +1,8 @@
 import { ConsensusError } from '@quorate/interface';
 import type { PartitionMachine } from '@quorate/shards/internal';
 import type { Plan } from '@quorate/simulator';
-import type { NodeActionKind } from '../cluster/node-plan.ts';
-import { shardsUnderTest } from '../../../services.ts';
+import type { NodeActionKind } from '../../../shrink/node-actions.ts';
+import { shardsUnderTest } from '../node-services.ts';
 import type { Answer, Command } from '../shards/call-faults.ts';
 import type { ShardBugs } from '../shards/shards-workload.ts';
 import { baselinePlan } from '../../../injected-bugs/baseline-plan.ts';

@@ -21,7 +21,8 @@ import { Engines } from '../../../engines/engines.ts';
 import { decorateSend } from '../../../injected-bugs/decorate.ts';
 import type { ProtocolUnderTest } from '../../../protocols.ts';
 import type { NodeMark, ShardMark } from './node-marks.ts';
-import { defaultNodes, regionOf } from './node-plan.ts';
+import { regionOf } from './node-plan.ts';
+import { defaultNodes } from '../../../shrink/node-actions.ts';
 import { Releases } from './releases.ts';
 import { ReplicaLifetimes } from './replica-lifetimes.ts';
 

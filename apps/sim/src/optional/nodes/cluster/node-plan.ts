@@ -2,63 +2,7 @@ import { createRandomSource } from '@quorate/simulator';
 import { drawKinds } from '@quorate/simulator/internal';
 import type { Action, FaultKind, NodeAction, NodesPlan, Plan } from '@quorate/simulator';
 import { pick } from '../../../workloads/pick.ts';
-import { baseWorkload } from '../../../workloads/base-workload.ts';
-
-/** The kinds of `Plan.nodeActions` for groups: first the faults, then the operator's calls. */
-const groupActionKinds = [
-  'lose-region',
-  'cut-off-region',
-  'stop-directory',
-  'break-replica',
-  'add-node',
-  'drain-node',
-  'replace-node',
-  'create-group',
-  'drop-group',
-  'move-group',
-  'set-placement',
-  'restore-group',
-  'revive-group',
-] as const;
-
-/** The kinds that only nodes with spaces have. */
-const spaceActionKinds = [
-  'drop-space',
-  'delay-votes',
-  'delay-outcomes',
-  'delay-handovers',
-  'delay-reads',
-  'stop-router',
-  'stop-handover',
-  'merge-partitions',
-  'merge-before-commit',
-  'split-partition',
-  'contend',
-] as const;
-
-/** The kinds that only the heavy workloads have. */
-const releaseActionKinds = ['upgrade', 'upgrade-and-roll-back'] as const;
-
-const nodeActionKinds = [...groupActionKinds, ...spaceActionKinds, ...releaseActionKinds];
-
-/** The kind of a {@link NodeAction}. */
-export type NodeActionKind =
-  | (typeof groupActionKinds)[number]
-  | (typeof spaceActionKinds)[number]
-  | (typeof releaseActionKinds)[number];
-
-/** True for the kinds that this version knows. */
-export function isNodeActionKind(kind: string): kind is NodeActionKind {
-  return nodeActionKinds.some((known) => known === kind);
-}
-
-/** True for the workloads whose members are whole nodes. */
-export function runsOnNodes(workload: unknown): boolean {
-  return typeof workload === 'string' && ['groups', 'shards'].includes(baseWorkload(workload));
-}
-
-/** The settings of a plan file that has none. */
-export const defaultNodes: NodesPlan = { regions: 3, healAfterMs: 1500, quiesceAfterMs: 400 };
+import { groupActionKinds } from '../../../shrink/node-actions.ts';
 
 /** Returns the number of a machine's region, from 0. */
 export function regionOf(machine: number, { regions }: NodesPlan): number {

@@ -7,7 +7,7 @@ import type { NodeMark, ShardMark } from './node-marks.ts';
 import { pick } from '../../../workloads/pick.ts';
 import type { NodeCluster } from './node-cluster.ts';
 import { breakReplica, cutOffRegion, loseRegion, stopDirectory } from './node-faults.ts';
-import type { NodeActionKind } from './node-plan.ts';
+import type { NodeActionKind } from '../../../shrink/node-actions.ts';
 import { hasQuorum } from './unsettled.ts';
 
 export type Random = () => number;

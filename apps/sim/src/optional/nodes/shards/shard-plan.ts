@@ -2,8 +2,9 @@ import { createRandomSource } from '@quorate/simulator';
 import { drawKinds } from '@quorate/simulator/internal';
 import type { Action, NodeAction, Plan } from '@quorate/simulator';
 import { withEngines } from '../../../engines/with-engines.ts';
-import { defaultNodes, nodePlan } from '../cluster/node-plan.ts';
-import type { NodeActionKind } from '../cluster/node-plan.ts';
+import { nodePlan } from '../cluster/node-plan.ts';
+import { defaultNodes } from '../../../shrink/node-actions.ts';
+import type { NodeActionKind } from '../../../shrink/node-actions.ts';
 import { pick } from '../../../workloads/pick.ts';
 import { withRangeActions } from './range-actions.ts';
 
