@@ -1,4 +1,4 @@
-const sameLimit = 'Give all members the same maxFrameBytes. A service derives it from its largest request.';
+const sameLimit = 'Give all members the same maxFrameBytes. A service derives it from its flag max-request-bytes.';
 
 /**
  * Returns the `E_FRAME_SIZE: text` reason for refusing a frame that is empty or larger than `most` bytes. `linked` is true if the

@@ -11,5 +11,5 @@ function dependenciesOf(name: string): string[] {
 
 test('the package installs no protocol, transport, storage or host', () => {
   const installed = [...new Set(dependenciesOf('member'))].toSorted();
-  expect(installed).toEqual(['client', 'codec-protobuf', 'failure-detector', 'interface', 'replica']);
+  expect(installed).toEqual(['client', 'codec-protobuf', 'failure-detector', 'interface', 'replica', 'runtime']);
 });

@@ -1,4 +1,4 @@
-import { failure, lostData } from '@quorate/interface';
+import { failure } from '@quorate/interface';
 import type { Failure } from '@quorate/interface';
 import { splitCode } from '@quorate/runtime/internal';
 
@@ -19,7 +19,6 @@ export class MemberStop extends Error {
  */
 export function diverged(evidence: string): Failure {
   const { code = 'E_DIVERGED', text } = splitCode(evidence);
-  if (code === 'E_DATA_DAMAGED' || code === 'E_LOG_LOST') return { ...lostData(code, text), exit: 70 };
   if (code !== 'E_DIVERGED') return failure(code, text, 70);
   const advice = 'Keep the data directories and stop the cluster.';
   return failure(

@@ -128,7 +128,7 @@ describe('decoding', () => {
         Uint8Array.of(0x51, 0x72, 1, 4, length, 0, 0, 0, 0, 0, 0, 0),
         sink,
       );
-    expect(problemOf(true, 9)).toMatch(/Give all members the same --max-request-bytes/);
+    expect(problemOf(true, 9)).toMatch(/Give all members the same maxFrameBytes.* max-request-bytes/);
     expect(problemOf(true, 0)).toMatch(/Check which program is at the other end/);
     expect(problemOf(false, 9)).toMatch(/Check which program is at the other end/);
   });

@@ -166,7 +166,10 @@ describe('a stranger', () => {
 
 test('ends a link over a frame that is larger than allowed here, and one that is cut short', () => {
   for (const [length, expected] of [
-    [2_000, /^down 2 E_FRAME_SIZE: .*got=2000, allowed=1 to 1024\)\. Give all members the same --max-request-bytes/],
+    [
+      2_000,
+      /^down 2 E_FRAME_SIZE: .*got=2000, allowed=1 to 1024\)\. Give all members the same maxFrameBytes.* max-request-bytes/,
+    ],
     [0, /^down 2 E_FRAME_SIZE: .*got=0, .*\)\. Check which program is at/],
     [1_000, /^down 2 E_FRAME_EOF/],
   ] as const) {

@@ -5,7 +5,7 @@ import { Exchange } from '../../src/calls/exchange.ts';
 import { LocalCalls } from '../../src/calls/local-calls.ts';
 import { Router } from '../../src/calls/router.ts';
 import { defaultNodeLimits } from '../../src/limits/node-limits.ts';
-import { notApplied, ScriptedNode, unknown } from '../support/scripted-node.ts';
+import { healthyHooks, notApplied, ScriptedNode, unknown } from '../support/scripted-node.ts';
 
 const bytes = Uint8Array.of(7);
 
@@ -23,7 +23,11 @@ describe('the router', () => {
     const node = wired();
     const calls = [];
     const run = (operation, done) => (calls.push(operation) === 1 && error ? done(error) : done(undefined, bytes));
-    const replica = { submit: (_bytes, _ms, done) => run('command', done), query: (_bytes, how, _ms, done) => run(how, done) };
+    const replica = {
+      hooks: healthyHooks,
+      submit: (_bytes, _ms, done) => run('command', done),
+      query: (_bytes, how, _ms, done) => run(how, done),
+    };
     const hosted = { member: 1, description: { group: 1 }, staysVoter: true, replica, stateProblem() {} };
     node.replicas = { isOpen: true, of: () => hosted, wanted: () => hosted, all: () => [hosted], watch() {} };
     node.options.limits = defaultNodeLimits;

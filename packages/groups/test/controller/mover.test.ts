@@ -19,7 +19,11 @@ function moving(keep: number[], add = [4]) {
   const status = { links: [2, 3, 4].map((peer) => ({ peer })) };
   const pending = [];
   const change = (step, _deadlineMs, done) => void (node.proposed.push(step), pending.push(done));
-  const hosted = { member: 1, isLeader: true, replica: { status: () => status, changeMembers: change, moveLeader: change } };
+  const hosted = {
+    member: 1,
+    isLeader: true,
+    replica: { status: () => status, hooks: { outline: () => status }, changeMembers: change, moveLeader: change },
+  };
   node.replicas = { of: () => hosted };
   node.apply({ do: 'move', group: 1, revision: 1, keep, add });
   const mover = new Mover(node);

@@ -2,9 +2,13 @@ import { ConsensusError } from '@quorate/interface';
 import { decodeList, encodeJson } from '../../src/directory/commands.ts';
 import { DirectoryMachine } from '../../src/directory/directory-machine.ts';
 import { replicaUrl } from '../../src/identifiers.ts';
+import { programTerms } from '../../src/node/node-terms.ts';
 
 export const unknown = (code = 'E_TIMEOUT') => new ConsensusError(code, 'scripted.', 'unknown');
 export const notApplied = (code = 'E_UNAVAILABLE') => new ConsensusError(code, 'scripted.', 'not-applied');
+
+/** The hooks of a replica whose disk and links work. */
+export const healthyHooks = { diskStall: { isStalled: false }, linkCauses: { describe: () => '' } };
 
 /** Returns a configuration whose members are on the nodes with the same ids. */
 export function configOf(id: number, voters: number[], learners: number[] = []) {
@@ -39,6 +43,7 @@ export class ScriptedNode {
   readonly clusterId = 'c';
   readonly electionTimeoutMs = 1000;
   readonly options = { name: 'n1', core: {}, locality: { region: 'r' }, limits: {} };
+  readonly terms = programTerms;
   readonly directory = new DirectoryMachine();
   readonly down = new Set<number>();
   /** The commands that the part has proposed to the directory, and its requests to nodes. */
@@ -87,6 +92,7 @@ export class ScriptedNode {
   };
 
   readonly directoryReplica = {
+    hooks: healthyHooks,
     status: () => ({ config: configOf(1, [1, 2, 3], [4]) }),
     query: (_query, consistency, _deadlineMs, done) =>
       this.host.endOfTurn(() => done(consistency === 'linearizable' ? this.onCatchUp() : undefined)),

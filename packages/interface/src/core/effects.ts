@@ -65,7 +65,7 @@ export interface Effects<M> {
   readonly role: RoleChange | undefined;
   /**
    * A description of a detected safety violation. The replica then stops the member with exit code 70. A core stops its member
-   * for no other reason. If the text begins with `E_DATA_DAMAGED: ` or `E_LOG_LOST: `, the replica adds the advice about lost data.
+   * for no other reason.
    */
   readonly diverged: string | undefined;
   /** The monotonic time, in milliseconds, at which the core needs its next `wake` input. Infinity if it needs none. */

@@ -1,4 +1,4 @@
-import { invariant, lastOf, sliceEntries } from '@quorate/interface';
+import { invariant, lastOf, lostDataAdvice, sliceEntries } from '@quorate/interface';
 import type { EntryBatch, Index, MemberId } from '@quorate/interface';
 import { advanceCommit, appendEntries, halt, offsetAfter, send, truncateEntries, withGrant } from '@quorate/replicated-log';
 import { becomeFollower, resetElectionTimer } from '../election/election.ts';
@@ -154,7 +154,7 @@ export function onHeartbeat(state: RaftState, from: MemberId, message: Heartbeat
     halt(
       state,
       `E_LOG_LOST: the leader holds an acknowledgement of entry ${message.commit} by this member, whose log ends at ${state.log.lastIndex}: ` +
-        'acknowledged entries vanished from the disk.',
+        `acknowledged entries vanished from the disk. ${lostDataAdvice}`,
     );
     return;
   }

@@ -1,6 +1,7 @@
 import { at } from '@quorate/interface';
 import type { IncarnationHistory, IncarnationProgress, JournalBatch } from '@quorate/interface';
 import type { KnownIncarnations, RuntimeMessage } from '@quorate/runtime';
+import { adviceFor } from '@quorate/runtime/internal';
 import { expect, test } from 'vitest';
 import type { PeerAdmission } from '../../src/peers/admission.ts';
 import { compareHistories } from '../../src/incarnations/compare-incarnations.ts';
@@ -41,6 +42,7 @@ class Directory {
       options: { self, storage, transport: { delivery: 'fifo' }, newLifeId: self * 100 + this.incarnation },
       identity: { incarnation: this.incarnation, peerDisks: this.peerDisks },
       roster: { config: { id: 1, members: [] }, info: (id: number) => (id < 9 ? {} : undefined) },
+      advice: adviceFor(),
       log() {},
       post: (task: () => void) => task(),
     } as unknown as ReplicaContext<never>;

@@ -1,4 +1,4 @@
-import { lastOf, sliceEntries } from '@quorate/interface';
+import { lastOf, lostDataAdvice, sliceEntries } from '@quorate/interface';
 import type { Index, Recovered } from '@quorate/interface';
 import { appendBatch, appendEpochs, epochAt } from './entry-log.ts';
 import type { EntryLog } from './entry-log.ts';
@@ -24,12 +24,12 @@ const empty = { hardState: undefined, snapshot: undefined, commit: 0, runs: [], 
 function damagedEntries({ damaged }: Recovered): string | undefined {
   if (damaged.length === 0) return undefined;
   const ranges = damaged.map(({ from, to }) => (from === to ? `${from}` : `${from}-${to}`)).join(', ');
-  return `E_DATA_DAMAGED: the journal cannot read entries ${ranges} that this member may have acknowledged.`;
+  return `E_DATA_DAMAGED: the journal cannot read entries ${ranges} that this member may have acknowledged. ${lostDataAdvice}`;
 }
 
 /** Formats the error for a journal whose parts contradict each other. */
 export function inconsistentJournal(text: string): string {
-  return `E_DATA_DAMAGED: the journal of this member contradicts itself: ${text}.`;
+  return `E_DATA_DAMAGED: the journal of this member contradicts itself: ${text}. ${lostDataAdvice}`;
 }
 
 /**
