@@ -133,16 +133,18 @@ export interface Failure {
  *
  * - `lost-data`: data is corrupt or missing.
  * - `other-protocol`, `other-cluster`, `other-member`: the data was created with other settings. The field `owner` has its member's name.
+ * - `other-service`: the data belongs to another state machine. The field `more` has further sentences of advice.
  * - `other-engine`: the data is in the engine of the field `engine`.
  * - `unwritable-directory`: the data directory cannot be created.
  * - `locked-by-self`, `locked-by-other`: this process or another one uses the data.
- * - `missing-transport`: a transport's library cannot be loaded.
+ * - `missing-transport`: a transport's library cannot be loaded. The field `install` says what may help, or is empty.
  */
 export type FailureReason =
   | 'lost-data'
   | 'other-protocol'
   | 'other-cluster'
   | 'other-member'
+  | 'other-service'
   | 'other-engine'
   | 'unwritable-directory'
   | 'locked-by-self'
@@ -154,7 +156,7 @@ export type FailureReason =
  * the member has acknowledged since.
  */
 export const lostDataAdvice: string =
-  'Start the member with a copy of its data directory that was made since it last ran. If there is none, remove the member from the cluster, and add it again with an empty directory.';
+  'Start the member with a copy of its data directory that was made since it last ran. If there is none, replace the member: remove it from the cluster, and add it again with an empty directory.';
 
 /** Creates a {@link Failure}. Pass `fact` and `advice` in place of a text, so that the runtime can give other advice. */
 export function failure(

@@ -55,7 +55,7 @@ export { at, invariant, InvariantViolation } from './validation/invariant.ts';
 export { defaultCoreLimits } from './core/default-limits.ts';
 export { emptyRecovered } from './storage/journal.ts';
 export type { Journal, JournalBatch, Recovered } from './storage/journal.ts';
-export { describeMachine, isSameMachine, machineMismatchText } from './storage/machine-name.ts';
+export { describeMachine, isSameMachine, machineMismatch } from './storage/machine-name.ts';
 export type { MachineName } from './storage/machine-name.ts';
 export type { MemberFeatures } from './network/member-features.ts';
 export { optionsError, resolveOptions } from './validation/options.ts';

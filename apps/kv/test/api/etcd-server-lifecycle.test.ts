@@ -61,7 +61,7 @@ describe('without a leader', () => {
     [{ progress: () => ({ hasLeader: true }) }, 0],
     [{ progress: () => ({ hasLeader: false }) }, 14],
   ] as const)('such a client is served while the hooks, or else the status, know a leader: %#', async ([hooks, code]) => {
-    Object.assign(server.replica, { hooks });
+    Object.assign(server.replica, { hooks: hooks && { ...hooks, outline: () => server.replica.status() } });
     const request = RangeRequest.encode(RangeRequest.create({ key: bytes('a') }));
     expect((await client.call('/etcdserverpb.KV/Range', request, { hasleader: 'true' })).code).toBe(code);
   });

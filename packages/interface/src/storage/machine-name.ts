@@ -1,3 +1,6 @@
+import { failure } from '../errors.ts';
+import type { Failure } from '../errors.ts';
+
 /**
  * Identifies the kind of replicated state. It is the same on all members of a cluster, and never changes for a data directory.
  */
@@ -19,10 +22,14 @@ export function describeMachine({ service, name }: MachineName): string {
 }
 
 /**
- * Returns the error text for a storage that holds another service's data. `location` describes the storage, and `owner` names the
+ * Returns the failure `E_SERVICE` for a storage that holds another service's data. `location` describes the storage, and `owner` names the
  * other service, for example through {@link describeMachine}.
  */
-export function machineMismatchText(location: string, owner: string, own: MachineName): string {
-  const what = `${location} holds the data of ${owner}, but this program runs ${describeMachine(own)}`;
-  return `${what}. Give this program a data directory of its own, or start the other program on this one. ${own.service === '' ? 'If you edited state.initial, undo that and use state.version and state.upgrade instead. ' : ''}The data was not changed.`;
+export function machineMismatch(location: string, owner: string, own: MachineName): Failure {
+  const fact = `${location} holds the data of ${owner}, but this program runs ${describeMachine(own)}.`;
+  const edited =
+    own.service === '' ? 'If you edited state.initial, undo that and use state.version and state.upgrade instead. ' : '';
+  const more = `${edited}The data was not changed.`;
+  const advice = `Give this program a data directory of its own, or start the other program on this one. ${more}`;
+  return failure('E_SERVICE', { fact, advice, reason: 'other-service', fields: { more } }, 78);
 }

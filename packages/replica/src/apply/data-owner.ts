@@ -1,4 +1,4 @@
-import { failure, isFailure, machineMismatchText, payloadOf } from '@quorate/interface';
+import { isFailure, machineMismatch, payloadOf } from '@quorate/interface';
 import type { EntryBatch, MachineName, Recovered } from '@quorate/interface';
 import { EnvelopeReader, envelopeKinds, timePosition } from './envelope.ts';
 import { readsDataOf } from '../deploys/application.ts';
@@ -87,7 +87,7 @@ export class DataOwner<M> {
   }
 
   private refusal(whose: string): MemberStop {
-    return new MemberStop(failure('E_SERVICE', machineMismatchText('the data directory', whose, this.own), 78));
+    return new MemberStop(machineMismatch('the data directory', whose, this.own));
   }
 }
 

@@ -10,9 +10,10 @@ const byReason: Readonly<Partial<Record<FailureReason, Wording>>> = {
   'other-protocol': (advice) => `${advice.useFirstProtocol}, or another data directory.`,
   'other-cluster': (advice, { owner }) => `It belongs to ${owner}: ${advice.useFirstCluster}, or another data directory.`,
   'other-member': (advice) => `${advice.useFirstName}, or another data directory.`,
+  'other-service': (advice, { more }) => `${advice.ownDirectory}, or start the other program on this one. ${more}`,
   'other-engine': (advice, { engine = '' }) => `${advice.passEngine(engine)}. The data was not changed.`,
   'unwritable-directory': (advice) => `${advice.correctDirectory}, or its permissions.`,
-  'missing-transport': (advice) => `${advice.useTcp}.`,
+  'missing-transport': (advice, { install }) => (install ? `${install}, or use ${advice.tcp}.` : `Use ${advice.tcp}.`),
 };
 
 /** Returns a part's failure with the advice for an audience. One that has such advice already, or an unknown reason, stays as it is. */

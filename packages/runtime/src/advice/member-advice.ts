@@ -92,6 +92,7 @@ const wordings = {
   // Data directories
   correctDirectory: { operator: 'Correct --data-dir', member: 'Correct the option "directory"' },
   correctDirectoryOrName: { operator: 'Correct --data-dir or --name', member: 'Correct the option "directory" or "name"' },
+  ownDirectory: { operator: 'Give this program its own --data-dir', member: 'Give this program its own "directory"' },
   previousDirectory: {
     operator: 'Start it with the data directory that it had before (--data-dir).',
     member: 'Start it with the data directory that it had before ("directory").',
@@ -147,7 +148,7 @@ const wordings = {
   // Protocols and transports
   correctProtocol: { operator: 'Correct --protocol', member: 'Correct the option "core"' },
   useFirstProtocol: { operator: 'Use the --protocol that wrote it', member: 'Use the "core" that wrote it' },
-  useTcp: { operator: 'An alternative is --transport tcp', member: 'An alternative is TCP, the default transport' },
+  tcp: { operator: '--transport tcp', member: 'TCP, the default transport' },
 } as const;
 
 /** The advice that names flags, options or calls, in the words of one audience. */

@@ -137,15 +137,16 @@ export function unloadable(name: string, error: unknown): Failure {
   const [reason = ''] = String(isError(error) ? error.message : error).split('\n');
   const missing = /Cannot find package '([^']+)'/u.exec(reason)?.[1];
   const incomplete = reason.startsWith('Cannot find module')
-    ? ' Install the package zeromq again (in a checkout: npm run build).'
+    ? 'Install the package zeromq again (in a checkout: npm run build)'
     : '';
-  const remedy = missing === undefined ? incomplete : ` Install the package ${missing}.`;
+  const install = missing === undefined ? incomplete : `Install the package ${missing}`;
   // These are the errors of a copy of zeromq in a CommonJS bundle and in an ES module.
   const ofBundle = /Manifest file not found|Dynamic require|__dirname/u.test(reason)
     ? ' A bundle cannot contain the package zeromq: leave it out (esbuild: --external:zeromq), and install it beside the bundle.'
     : '';
-  const fact = `the transport ${name} cannot be loaded here (${reason}).${ofBundle}${remedy}`;
-  return failure('E_TRANSPORT', { fact, advice: 'An alternative is the transport tcp.', reason: 'missing-transport' }, 78);
+  const fact = `the transport ${name} cannot be loaded here (${reason}).${ofBundle}`;
+  const advice = install === '' ? 'Use the transport tcp.' : `${install}, or use the transport tcp.`;
+  return failure('E_TRANSPORT', { fact, advice, reason: 'missing-transport', fields: { install } }, 78);
 }
 
 /** Creates a member's storage: files in a directory, or memory for experiments. */

@@ -134,7 +134,8 @@ test('E_DUP_NODE: the older process is stopped', async () => {
 });
 
 test.each([
-  [/E_NOT_MEMBER: .*member add .*an empty directory and --initial-cluster-state existing/u, 1],
+  // A refusal is in the terms of the member that refuses.
+  [/E_NOT_MEMBER: .*addMember.*an empty directory and the option "existing"/u, 1],
   [/E_DUP_NODE: .*Give every member its own name and URLs/u, 0],
 ])('%s', async (text, distance) => {
   const { parts, folder, n1, n2, one, onEvent, open, logged, add } = await startCluster();

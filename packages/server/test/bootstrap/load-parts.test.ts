@@ -1,3 +1,4 @@
+import { advised } from '@quorate/runtime/internal';
 import { expect, test } from 'vitest';
 import { loadTransport, transportNames, unloadable } from '../../src/bootstrap/load-parts.ts';
 
@@ -16,7 +17,7 @@ test.each([
   ["Cannot find package 'zeromq' imported from somewhere", 'Install the package zeromq, or use'],
   ['No native build was found for this platform', 'Use'],
 ])('gives advice for: %s', (reason, advice) => {
-  const { text } = unloadable('zeromq', new Error(reason));
+  const { text } = advised(unloadable('zeromq', new Error(reason)), 'operator');
   expect(text).toBe(`the transport zeromq cannot be loaded here (${reason.split('\n')[0]}). ${advice} --transport tcp.`);
 });
 

@@ -1,4 +1,4 @@
-import { describeMachine, failure, isSameMachine, lostData, machineMismatchText } from '@quorate/interface';
+import { describeMachine, failure, isSameMachine, lostData, machineMismatch } from '@quorate/interface';
 import type { Crc32, ExpectedIdentity, Failure, Identity, MachineName, QuorumSizes } from '@quorate/interface';
 import { encodeChecked, parseChecked } from '../format/checked-json.ts';
 import { earlierSuffix, snapshotSuffix } from '../snapshots/snapshot-file.ts';
@@ -76,11 +76,7 @@ export function checkIdentity(file: IdentityFile, expected: ExpectedIdentity, cr
   if (unreadable !== undefined) return unreadable;
   const machine = machineOf(fields['machine']);
   if (machine !== undefined && expected.machine !== undefined && !isSameMachine(machine, expected.machine))
-    return failure(
-      'E_SERVICE',
-      machineMismatchText(path.replace(/\/identity$/u, ''), describeMachine(machine), expected.machine),
-      78,
-    );
+    return machineMismatch(path.replace(/\/identity$/u, ''), describeMachine(machine), expected.machine);
   const isBound = protocolFormat !== unboundFormat;
   if (isBound && protocol !== expected.protocol)
     return refused(
