@@ -69,8 +69,8 @@ describe.each(protocols)('on %s', (protocol) => {
   });
 
   test('a member is added and the leader is removed', () => {
-    const changed = run('seed=2&faults=1200:add,2000:remove:leader');
-    const leader = changed.leader(2000);
+    const changed = run('seed=2&faults=1200:add,2100:remove:leader');
+    const leader = changed.leader(2100);
     const rest = [1, 2, 3, 4].filter((id) => id !== leader).map((id) => `n${id}`);
     expect(changed.notes.slice(0, 4)).toEqual([
       'Asked to add n4',
