@@ -12,7 +12,7 @@ import type { CommandIo } from './command-io.ts';
 import { ignoredFlags } from './ignored-flags.ts';
 import { syncDelaySetting } from './run-settings.ts';
 import { areSyncsDelayed, runWithSyncDelay } from '../systems/disk/sync-delay.ts';
-import { productStudies } from './product-studies.ts';
+import { productStudies } from './products/product-studies.ts';
 
 /** Runs the command that `argv` names, and returns its exit code. */
 export async function benchProgram(argv: readonly string[], io: CommandIo): Promise<number> {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { CommandIo } from '../../src/cli/command-io.ts';
-import { overloadCommand } from '../../src/cli/overload-command.ts';
+import { overloadCommand } from '../../src/cli/products/overload-command.ts';
 
 it('reports the completed loads when a later one fails', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-overload-'));

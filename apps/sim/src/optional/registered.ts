@@ -1,5 +1,5 @@
-import { health } from './health/registration.ts';
-import { nodes } from './nodes/registration.ts';
+import { health } from './health/health.ts';
+import { nodes } from './nodes/nodes.ts';
 import type { Registration } from './registration.ts';
 
 /** The optional parts. The rest of the simulator reaches them only through this list and `registered-marks.ts`, which `npm run tidy` checks. */

@@ -1,7 +1,7 @@
 import { startAgent } from '@quorate/health/internal';
 import type { Command, HealthStateMachine } from '@quorate/health/internal';
 import { encodeText } from '@quorate/interface';
-import { healthUnderTest } from './health-service.ts';
+import { healthUnderTest } from './health-under-test.ts';
 import type { ServiceUnderTest } from '../../service-under-test.ts';
 import { commandOf, hashedHealthMachine } from './health-machine.ts';
 import { HealthWorkload } from './health-workload.ts';

@@ -1,12 +1,12 @@
 import type { FlagValue } from '@quorate/server/service';
-import { memberProgram } from '../systems/cluster/quorate-cluster.ts';
-import { hasProgram } from '../systems/processes/etcdctl.ts';
-import { runCheckPerf } from '../studies/versus/check-perf.ts';
-import { runVersus } from '../studies/versus/run-versus.ts';
-import { runCommand } from './run-command.ts';
-import { runSettings } from './run-settings.ts';
-import type { CommandIo } from './command-io.ts';
-import { unavailableExit } from './exit-codes.ts';
+import { memberProgram } from '../../systems/cluster/quorate-cluster.ts';
+import { hasProgram } from '../../systems/processes/etcdctl.ts';
+import { runCheckPerf } from '../../studies/versus/check-perf.ts';
+import { runVersus } from '../../studies/versus/run-versus.ts';
+import { runCommand } from '../run-command.ts';
+import { runSettings } from '../run-settings.ts';
+import type { CommandIo } from '../command-io.ts';
+import { unavailableExit } from '../exit-codes.ts';
 
 const packages = { etcd: 'etcd-server', etcdctl: 'etcd-client' } as const;
 

@@ -1,13 +1,13 @@
 import type { FlagValue } from '@quorate/server/service';
-import { hasGo } from '../studies/versus/go-build.ts';
-import { findSoftware } from '../studies/versus/scorecard/find-software.ts';
-import { runScorecard } from '../studies/versus/scorecard/run-scorecard.ts';
-import { officialGoVersion } from '../studies/versus/scorecard/stages.ts';
-import { listOf } from './command-line.ts';
-import { runCommand } from './run-command.ts';
-import { runSettings } from './run-settings.ts';
-import type { CommandIo } from './command-io.ts';
-import { unavailableExit } from './exit-codes.ts';
+import { hasGo } from '../../studies/versus/go-build.ts';
+import { findSoftware } from '../../studies/versus/scorecard/find-software.ts';
+import { runScorecard } from '../../studies/versus/scorecard/run-scorecard.ts';
+import { officialGoVersion } from '../../studies/versus/scorecard/stages.ts';
+import { listOf } from '../command-line.ts';
+import { runCommand } from '../run-command.ts';
+import { runSettings } from '../run-settings.ts';
+import type { CommandIo } from '../command-io.ts';
+import { unavailableExit } from '../exit-codes.ts';
 
 const noGo = `E_PROGRAM: there is no go in the PATH, which builds etcd's official client. Install Go ${officialGoVersion} or newer (https://go.dev/dl).`;
 

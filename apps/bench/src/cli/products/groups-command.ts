@@ -1,13 +1,13 @@
 import type { FlagValue } from '@quorate/server/service';
-import type { BenchRun } from '../measure/bench-run.ts';
-import { listOf } from './command-line.ts';
-import type { CommandIo } from './command-io.ts';
-import { runCommand } from './run-command.ts';
-import { runSettings } from './run-settings.ts';
-import { runGroups } from '../studies/groups/run-groups.ts';
-import type { Choice } from '../studies/groups/run-groups.ts';
-import { quiescentAfterMs } from '../studies/groups/subjects.ts';
-import { runShards } from '../studies/shards/run-shards.ts';
+import type { BenchRun } from '../../measure/bench-run.ts';
+import { listOf } from '../command-line.ts';
+import type { CommandIo } from '../command-io.ts';
+import { runCommand } from '../run-command.ts';
+import { runSettings } from '../run-settings.ts';
+import { runGroups } from '../../studies/groups/run-groups.ts';
+import type { Choice } from '../../studies/groups/run-groups.ts';
+import { quiescentAfterMs } from '../../studies/groups/subjects.ts';
+import { runShards } from '../../studies/shards/run-shards.ts';
 
 /** Runs `quorate-bench groups`. Returns the exit code. */
 export function groupsCommand(argv: readonly string[], values: ReadonlyMap<string, FlagValue>, io: CommandIo): Promise<number> {

@@ -1,5 +1,5 @@
-import type { CommandIo } from './command-io.ts';
-import type { CommandLine } from './command-line.ts';
+import type { CommandIo } from '../command-io.ts';
+import type { CommandLine } from '../command-line.ts';
 
 type Line = Extract<CommandLine, { readonly values: unknown }>;
 type Command = (argv: readonly string[], line: Line, io: CommandIo) => Promise<number>;
@@ -12,9 +12,9 @@ export const productStudies: Readonly<Record<'groups' | 'shards' | 'overload' | 
   groups: async (argv, { values }, io) => (await import('./groups-command.ts')).groupsCommand(argv, values, io),
   shards: async (argv, { values }, io) => (await import('./groups-command.ts')).shardsCommand(argv, values, io),
   overload: async (argv, { values }, io) => (await import('./overload-command.ts')).overloadCommand(argv, values, io),
-  run: async (argv, { values }, io) => (await import('../remote/remote-commands.ts')).remoteCommand(argv, values, io),
+  run: async (argv, { values }, io) => (await import('../../remote/remote-commands.ts')).remoteCommand(argv, values, io),
   merge: async (_argv, { operands = [], values }, io) =>
-    (await import('../remote/remote-commands.ts')).mergeCommand(operands, values, io),
+    (await import('../../remote/remote-commands.ts')).mergeCommand(operands, values, io),
   async versus(argv, line, io) {
     if (line.values.get('embedded') === true) return (await import('./embedded-command.ts')).embeddedCommand(argv, line, io);
     if (line.values.get('all') === true || line.given.has('parts'))

@@ -1,11 +1,11 @@
 import type { FlagValue } from '@quorate/server/service';
-import { buildPeers, quorateLibrary } from '../studies/versus/embedded/libraries.ts';
-import { runEmbedded } from '../studies/versus/embedded/run-embedded.ts';
-import { hasGo } from '../studies/versus/go-build.ts';
-import { runCommand } from './run-command.ts';
-import { runSettings } from './run-settings.ts';
-import type { CommandIo } from './command-io.ts';
-import { unavailableExit } from './exit-codes.ts';
+import { buildPeers, quorateLibrary } from '../../studies/versus/embedded/libraries.ts';
+import { runEmbedded } from '../../studies/versus/embedded/run-embedded.ts';
+import { hasGo } from '../../studies/versus/go-build.ts';
+import { runCommand } from '../run-command.ts';
+import { runSettings } from '../run-settings.ts';
+import type { CommandIo } from '../command-io.ts';
+import { unavailableExit } from '../exit-codes.ts';
 
 /** Runs `quorate-bench versus --embedded`. Returns the exit code. */
 export function embeddedCommand(
