@@ -230,11 +230,11 @@ export function resolveReplicaOptions<M>(options: ReplicaOptions<M>): ResolvedOp
   return Object.assign(resolved, { limits: { ...resolved.limits } });
 }
 
-/** Returns the limits that a replica with these overrides would have. Throws `E_USAGE`, which lists every problem. */
-export function resolveLimits(limits: GivenLimits, electionTimeoutMs?: number): ReplicaLimits {
+/** Returns the limits that a replica with these overrides would have. Throws `E_USAGE`, which lists every problem under `name`. */
+export function resolveLimits(limits: GivenLimits, electionTimeoutMs?: number, name = 'limits'): ReplicaLimits {
   const rules = limitRules(timedLimits(derivedLimits(limits), electionTimeoutMs));
-  const one = { of: 'member', rules: { limits: { options: rules } }, defaults: { limits: rules.defaults as ReplicaLimits } };
-  return resolveOptions<{ limits: ReplicaLimits }>(one, { limits: limits as ReplicaLimits }).limits;
+  const one = { of: 'member', rules: { [name]: { options: rules } }, defaults: { [name]: rules.defaults } };
+  return resolveOptions<Record<string, unknown>>(one, { [name]: limits })[name] as ReplicaLimits;
 }
 
 /** The default of {@link ReplicaOptions.scrubIntervalMs}. */

@@ -76,7 +76,7 @@ export async function copySource(migration: Migration): Promise<Copy> {
       const what = `copying from ${endpoint.text} failed (${error.message})`;
       const advice = 'Nothing was saved. Check --endpoints, and for TLS --cacert, --cert and --key.';
       // The server may only be far away, so it gets a second attempt with the full time.
-      if (isHurried && error.message.startsWith('no answer within')) minAttempts = attempt + source.endpoints.length;
+      if (isHurried && error.isTimeout) minAttempts = attempt + source.endpoints.length;
       if (attempt >= minAttempts && performance.now() > untilMs) throw new CommandError('E_SOURCE', `${what}. ${advice}`, 74);
       say(`${what}. Starting over.`);
     } finally {

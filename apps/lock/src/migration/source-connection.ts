@@ -13,7 +13,9 @@ import type { Endpoint, SourceOptions } from './source-options.ts';
 import { baseAbove } from './zxids.ts';
 
 /** A failure of one connection to the source, which a new connection may not have. */
-export class SourceConnectionError extends Error {}
+export class SourceConnectionError extends Error {
+  readonly isTimeout: boolean = false;
+}
 
 /** The source server is too old for an operation, and has closed the connection because of it. */
 export class UnsupportedOperation extends Error {
@@ -74,7 +76,7 @@ export class SourceConnection {
     } catch (error) {
       const { message, code } = error as NodeJS.ErrnoException;
       // Node's error for a host name with several addresses has an empty message, so fall back to its code.
-      throw new SourceConnectionError(message.trim() || code);
+      throw Object.assign(new SourceConnectionError(message.trim() || code), { isTimeout: code === 'ETIMEDOUT' });
     }
   }
 

@@ -62,7 +62,10 @@ export interface OptionTable<T extends object> extends OptionRules<T> {
 export function resolveOptions<T extends object>(table: OptionTable<T>, given: Partial<T> | undefined): T {
   const problems: string[] = [];
   const options = withDefaults(table, given ?? {}, '', problems);
-  if (problems.length > 0) throw optionsError(table, problems);
+  if (problems.length > 0) {
+    const unknown = Object.keys(given ?? {}).filter((name) => !Object.hasOwn(table.rules, name));
+    throw Object.defineProperty(optionsError(table, problems), 'unknownOptions', { value: unknown });
+  }
   // Adding many computed keys leaves the object in V8's slow dictionary mode. The copy has fast properties, which matters because
   // options are read in every turn.
   return { ...options };

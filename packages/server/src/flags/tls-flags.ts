@@ -188,18 +188,15 @@ function optionsOf(values: Values, flags: FlagNames): TlsOptions {
 }
 
 /**
- * Returns what is wrong with the options or their files, with option names replaced by flag names, or undefined if they are
+ * Returns what is wrong with the options or their files, in terms of the flags, or undefined if they are
  * valid.
  */
 function problemOf(tls: TlsOptions, flags: FlagNames): string | undefined {
   try {
-    void new Certificates(tls);
+    void new Certificates(tls, (option) => (flags[option] === undefined ? option : `--${flags[option]}`));
     return undefined;
   } catch (error) {
     const { problems } = error as { readonly problems?: readonly string[] };
-    if (problems === undefined) return textOf(error as Error);
-    return `${problems.join('; ')}.`.replaceAll(/\b[a-z]+[A-Z]\w+/gu, (word) =>
-      word in flags ? `--${flags[word as keyof TlsOptions]}` : word,
-    );
+    return problems === undefined ? textOf(error as Error) : `${problems.join('; ')}.`;
   }
 }

@@ -55,10 +55,10 @@ export function partsProblems(parts: unknown, path: string, prefix: string): rea
 
 function limitProblems(limits: unknown, prefix: string): readonly string[] {
   try {
-    if (isRecord(limits)) resolveLimits(limits);
+    if (isRecord(limits)) resolveLimits(limits, undefined, `${prefix}limits`);
     return [];
   } catch (error) {
     const { problems = [String(error)] } = error as { readonly problems?: readonly string[] };
-    return [`${problems.join('; ').replaceAll('limits.', () => `${prefix}limits.`)}.`];
+    return [`${problems.join('; ')}.`];
   }
 }

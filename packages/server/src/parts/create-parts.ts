@@ -25,7 +25,8 @@ export async function createCore(given: Parts['core'] | CoreKind<never>, context
   if (typeof given === 'object' || (typeof given === 'function' && 'create' in given)) return given as CoreKind<never>;
   // `core: raft` without its parentheses would pass the context to `raft` as options, which that function refuses.
   const isUncalled = (error: unknown): boolean =>
-    error instanceof PartError && /unknown option.*members.*timers/su.test(String(error.cause));
+    error instanceof PartError &&
+    (error.cause as { readonly unknownOptions?: readonly string[] } | undefined)?.unknownOptions?.includes('timers') === true;
   return createPart<CoreKind<never>>('core', () =>
     typeof given === 'function' ? given(context) : builtInCore(given ?? 'raft', context.timers),
   ).catch((error: unknown) => {

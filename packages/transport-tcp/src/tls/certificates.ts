@@ -5,7 +5,7 @@ import type { CertificateValidity } from '@quorate/interface';
 import { opensslCiphers } from './cipher-suites.ts';
 import { namesHost } from './peer-certificate.ts';
 import { Revocations } from './revocations.ts';
-import { pathsOf, resolveTlsOptions, type TlsOptions } from './tls-options.ts';
+import { checkUnderNames, pathsOf, resolveTlsOptions, type TlsOptions } from './tls-options.ts';
 import { withTrustAnchors } from './trust-anchors.ts';
 import { validitiesIn } from './validity.ts';
 
@@ -34,8 +34,12 @@ export class Certificates {
   private version: string;
   private reportedVersion = '';
 
-  /** Throws `E_USAGE` for invalid options, and an error whose code is `E_TLS` for files that cannot be used. */
-  constructor(given: TlsOptions) {
+  /**
+   * Throws `E_USAGE` for invalid options, and an error whose code is `E_TLS` for files that cannot be used. A program that takes the options
+   * from flags passes `nameOf`, so that the error names those.
+   */
+  constructor(given: TlsOptions, nameOf?: (option: keyof TlsOptions) => string) {
+    if (nameOf !== undefined) checkUnderNames(given, nameOf);
     this.files = resolveTlsOptions(given);
     this.version = versionOf(this.files);
     const loaded = load(this.files);

@@ -28,15 +28,23 @@ const tls12Suites: ReadonlyMap<string, string> = new Map([
 export type TlsVersion = 'TLSv1.2' | 'TLSv1.3';
 
 /** Validates a list of cipher suites against a range of TLS versions. Returns one clause for each problem. */
-export function cipherSuiteProblems(names: readonly string[], min: TlsVersion, max: TlsVersion): readonly string[] {
+export function cipherSuiteProblems(
+  names: readonly string[],
+  min: TlsVersion,
+  max: TlsVersion,
+  nameOf: (option: 'cipherSuites' | 'minVersion') => string,
+): readonly string[] {
   const unknown = names.filter((name) => !tls12Suites.has(name) && !tls13Suites.includes(name));
   if (unknown.length > 0)
-    return unknown.map((name) => `cipherSuites has the unknown suite ${JSON.stringify(name)} (allowed: ${hintFor(name)})`);
+    return unknown.map(
+      (name) => `${nameOf('cipherSuites')} has the unknown suite ${JSON.stringify(name)} (allowed: ${hintFor(name)})`,
+    );
   if (names.length === 0) return [];
   const hasTls13 = names.some((name) => tls13Suites.includes(name));
-  if (min === 'TLSv1.3' && !hasTls13) return ['cipherSuites lists only TLS 1.2 suites, but minVersion rules out TLS 1.2'];
+  if (min === 'TLSv1.3' && !hasTls13)
+    return [`${nameOf('cipherSuites')} lists only TLS 1.2 suites, but ${nameOf('minVersion')} rules out TLS 1.2`];
   if (usableTls12Suites(names).length === 0 && (max === 'TLSv1.2' || !hasTls13))
-    return [`cipherSuites has no usable suite of TLS 1.2 (allowed: ${hintFor('')}; 3DES and RC4 are never used)`];
+    return [`${nameOf('cipherSuites')} has no usable suite of TLS 1.2 (allowed: ${hintFor('')}; 3DES and RC4 are never used)`];
   return [];
 }
 

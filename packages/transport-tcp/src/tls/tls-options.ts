@@ -36,9 +36,23 @@ export interface TlsOptions {
   readonly maxVersion?: TlsVersion | undefined;
 }
 
+/** Returns what the reader of an error calls an option. */
+export type OptionName = (option: keyof TlsOptions) => string;
+
 /** Checks the options, and throws `E_USAGE` with all their problems. */
 export function resolveTlsOptions(given: TlsOptions): TlsOptions {
   return resolveOptions(table, given);
+}
+
+/** Checks the same as {@link resolveTlsOptions}, for a reader who knows the options under other names. */
+export function checkUnderNames(given: TlsOptions, nameOf: OptionName): void {
+  const renamed = <Value>(fields: Partial<Record<keyof TlsOptions, Value>>): Record<string, Value> =>
+    Object.fromEntries(Object.entries(fields).map(([option, value]) => [nameOf(option as keyof TlsOptions), value]));
+  const named = { rules: renamed(rules), defaults: renamed<unknown>(table.defaults) };
+  resolveOptions<Record<string, unknown>>(
+    { ...table, ...named, contradictions: () => contradictions(given, nameOf) },
+    renamed<unknown>(given),
+  );
 }
 
 /** The paths of all files in the options. */
@@ -74,43 +88,50 @@ const table: OptionTable<TlsOptions> = {
   of: 'TLS',
   defaults: Object.fromEntries(Object.keys(rules).map((name) => [name, undefined])),
   rules,
-  contradictions(options) {
-    // Catch PEM content passed in place of a path here, because the later "file not found" error would print the private key.
-    if (pathsOf(options).some((file) => file.includes('-----BEGIN')))
-      return ['an option contains the contents of a file, but must be the path of the file'];
-    return [...pairProblems(options), ...restrictionProblems(options), ...protocolProblems(options)];
-  },
+  contradictions: (options) => contradictions(options, (option) => option),
   error: (text) => new ConsensusError('E_USAGE', text, 'not-applied'),
 };
 
-function pairProblems(options: TlsOptions): readonly string[] {
+function contradictions(options: TlsOptions, nameOf: OptionName): readonly string[] {
+  // Catch PEM content passed in place of a path here, because the later "file not found" error would print the private key.
+  if (pathsOf(options).some((file) => file.includes('-----BEGIN')))
+    return ['an option contains the contents of a file, but must be the path of the file'];
+  return [pairProblems, restrictionProblems, protocolProblems].flatMap((problemsOf) => problemsOf(options, nameOf));
+}
+
+function pairProblems(options: TlsOptions, nameOf: OptionName): readonly string[] {
   const pairs = [
     ['certFile', 'keyFile'],
     ['clientCertFile', 'clientKeyFile'],
   ] as const;
   return pairs
     .filter(([cert, key]) => (options[cert] === undefined) !== (options[key] === undefined))
-    .map(([cert, key]) => `${cert} and ${key} must be set together`);
+    .map(([cert, key]) => `${nameOf(cert)} and ${nameOf(key)} must be set together`);
 }
 
-function restrictionProblems(options: TlsOptions): readonly string[] {
+function restrictionProblems(options: TlsOptions, nameOf: OptionName): readonly string[] {
   const restrictions = ['crlFile', 'allowedCommonNames', 'allowedHostnames', 'clientCertAuth'] as const;
   // Without a trusted CA file a listener requests no client certificate, so these options would silently check nothing.
   const unchecked = options.trustedCaFile === undefined ? restrictions.filter((name) => Boolean(options[name])) : [];
   const { allowedCommonNames, allowedHostnames } = options;
-  const problems = unchecked.map((name) => `${name} requires trustedCaFile`);
+  const problems = unchecked.map((name) => `${nameOf(name)} requires ${nameOf('trustedCaFile')}`);
   if (allowedCommonNames !== undefined && allowedHostnames !== undefined)
-    problems.push('allowedCommonNames and allowedHostnames cannot be used together');
+    problems.push(`${nameOf('allowedCommonNames')} and ${nameOf('allowedHostnames')} cannot be used together`);
   if ((allowedCommonNames ?? allowedHostnames)?.length === 0)
     problems.push('the list of allowed names must not be empty, because nobody could connect');
   for (const host of allowedHostnames ?? [])
     if (isIP(host) === 0 && !/^(?:\*\.)?[\w-][\w.-]*$/u.test(host))
-      problems.push(`allowedHostnames must list host names or IP addresses without a port, but contains ${JSON.stringify(host)}`);
+      problems.push(
+        `${nameOf('allowedHostnames')} must list host names or IP addresses without a port, but contains ${JSON.stringify(host)}`,
+      );
   return problems;
 }
 
-function protocolProblems({ cipherSuites = [], minVersion = 'TLSv1.2', maxVersion = 'TLSv1.3' }: TlsOptions): readonly string[] {
+function protocolProblems(
+  { cipherSuites = [], minVersion = 'TLSv1.2', maxVersion = 'TLSv1.3' }: TlsOptions,
+  nameOf: OptionName,
+): readonly string[] {
   return minVersion > maxVersion
-    ? ['minVersion must not be higher than maxVersion']
-    : cipherSuiteProblems(cipherSuites, minVersion, maxVersion);
+    ? [`${nameOf('minVersion')} must not be higher than ${nameOf('maxVersion')}`]
+    : cipherSuiteProblems(cipherSuites, minVersion, maxVersion, nameOf);
 }

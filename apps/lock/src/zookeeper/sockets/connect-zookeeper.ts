@@ -54,7 +54,8 @@ export function connectWithin(options: ZooKeeperLinkOptions, welcomeMs: number |
   // A live server answers pings, so a whole session timeout without data means that it is gone.
   if (options.pings !== false)
     socket.setTimeout(timeoutMs, () => socket.destroy(new Error('the server sent nothing for a whole session timeout')));
-  const giveUp = (): void => void socket.destroy(new Error(`no answer within ${welcomeMs} ms`));
+  const giveUp = (): void =>
+    void socket.destroy(Object.assign(new Error(`no answer within ${welcomeMs} ms`), { code: 'ETIMEDOUT' }));
   const silence = welcomeMs === undefined ? undefined : setTimeout(giveUp, welcomeMs).unref();
   let failure: Error | undefined;
   socket.on('error', (error) => (failure = error));

@@ -43,8 +43,7 @@ interface Copy {
 const hashStepsPerTurn = 16;
 /** Each sample is this many times as large as the last. The heap has room for so many times a state that is within its limit. */
 const sampleFactor = 4;
-/** The beginnings of the problems after which no further copy may be tried. */
-const [uncopied, unfit] = ['the state cannot be copied', 'the result of upgrade does not fit'];
+const uncopied = 'the state cannot be copied';
 const moreHeap = 'a larger heap (NODE_OPTIONS=--max-old-space-size=MIB) or more memory';
 const noRoom = `this process has too little memory left for the copies that an upgrade needs. Delete data, or restart it with ${moreHeap}.`;
 
@@ -53,30 +52,33 @@ export function* tryUpgrade(trial: Trial, isWatched = true): Generator<TrialStep
   const { definition, from, to, unstored, obstacle } = trial;
   if (definition.upgrade === undefined || from >= to) return {};
   if (obstacle !== undefined) return { problem: obstacle };
-  const result = yield* plainRun(trial);
+  const { forbidsCopy = false, ...result } = yield* plainRun(trial);
   // After a failure, the watch may find the reason.
-  const needsWatch = result.problem === undefined ? isWatched : ![uncopied, unfit].some((one) => result.problem?.startsWith(one));
+  const needsWatch = result.problem === undefined ? isWatched : !forbidsCopy;
   if (unstored === undefined || !needsWatch) return result;
   const problem = yield* missingProblem(trial, unstored, result.problem);
   return problem === undefined ? result : { problem };
 }
 
-/** Runs `upgrade` on the same ordinary objects as the activation will. */
-function* plainRun(trial: Trial): Generator<TrialStep, TrialResult> {
+/** Runs `upgrade` on the same ordinary objects as the activation will. After a problem that `forbidsCopy`, no further copy may be tried. */
+function* plainRun(trial: Trial): Generator<TrialStep, TrialResult & { readonly forbidsCopy?: boolean }> {
   const { room } = trial;
-  if (room?.canAllocate(room.usedBytes) === false) return { problem: `${uncopied}: ${noRoom}` };
+  if (room?.canAllocate(room.usedBytes) === false) return { problem: `${uncopied}: ${noRoom}`, forbidsCopy: true };
   let copy: Copy;
   try {
     copy = yield* copying(copyOf(trial));
   } catch (error) {
-    return { problem: `${uncopied}: ${textOf(error)}` };
+    return { problem: `${uncopied}: ${textOf(error)}`, forbidsCopy: true };
   }
   const [before, extent] = [yield* hashOf(copy), yield* extentOf(copy.state, copy.keysOf)];
-  const failure = (yield* sampleProblem(trial, copy, extent)) ?? (yield* run(trial, copy));
+  const unfit = yield* sampleProblem(trial, copy, extent);
+  if (unfit !== undefined) return { problem: unfit, forbidsCopy: true };
+  const failure = yield* run(trial, copy);
   if (failure !== undefined) return { problem: failure };
   // The activation holds the result twice.
   const fit = yield* fitOf(trial, copy, extent, 1);
-  const problem = fit.problem ?? (yield* resultProblem(trial, copy));
+  if (fit.problem !== undefined) return { problem: fit.problem, forbidsCopy: true };
+  const problem = yield* resultProblem(trial, copy);
   if (problem !== undefined) return { problem };
   room?.reserve(stateWeight * Math.max(fit.bytes - extent.bytes, 0));
   return { hashes: [before, yield* hashOf(copy)] };
@@ -118,7 +120,7 @@ function* fitOf(
         : `the state has now, which fill the memory of ${room.name}`;
     problem ??= `it needs more than the ${stateWeight * maxBytes} bytes that ${limit}. Let upgrade add less, delete data and wait up to 5 minutes for the next trial, or restart ${room.name} with ${moreHeap}.`;
   } else if (room?.canAllocate(moreCopies * after.bytes) === false) problem ??= noRoom;
-  return { bytes: after.bytes, problem: problem && `${unfit}: ${problem}` };
+  return { bytes: after.bytes, problem: problem && `the result of upgrade does not fit: ${problem}` };
 }
 
 /** Runs `upgrade` on another copy, to learn which missing fields it reads. `failure` is the problem of the plain run. */
