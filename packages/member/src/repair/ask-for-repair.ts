@@ -34,6 +34,7 @@ export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<
   const reasons = new Map<string, string>();
   const logged = new Map<string, string>();
   const quietUntilMs = host.monotonicMs() + quietMs;
+  let wasPutOff = false;
   for (;;) {
     const answers: string[] = [];
     for (const url of urls) {
@@ -48,9 +49,12 @@ export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<
       if (isNew && (!isTentative || isSilent || notYet.test(answer)))
         report(`self-repair: waiting, because of ${url}: ${answer}`);
       if (isNew) logged.set(url, answer);
-      reasons.set(url, answer);
+      if (given !== undefined || !reasons.has(url)) reasons.set(url, answer);
       answers.push(answer);
-      if (isTentative && answers.length === urls.length && !answers.some((one) => notYet.test(one))) return undefined;
+      wasPutOff ||= notYet.test(answer);
+      // The deadline cuts the last answers short, which must not pass for a cluster that does not know this member.
+      const isUnknown = !answers.some((one) => notYet.test(one)) && !(wasPutOff && host.monotonicMs() >= deadlineMs);
+      if (isTentative && answers.length === urls.length && isUnknown) return undefined;
       // The pause also lets the events of the last connection pass, so that they are not taken for the next answer.
       await pause(host, retryMs);
     }

@@ -1,6 +1,7 @@
 import { failure, invariant, isFailure, lostData } from '@quorate/interface';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
 import { adviceFor, defaultGraceMs, factOf } from '@quorate/runtime/internal';
+import type { Advice } from '@quorate/runtime/internal';
 import { engineKey } from '@quorate/replica/internal';
 import type { RepairCheck, RepairHandler } from '@quorate/replica/internal';
 import { pause, withAsker } from '../bootstrap/ask-to-join.ts';
@@ -115,7 +116,7 @@ export class SelfRepair {
     const answer = await this.ask(undefined, urls);
     if (typeof answer === 'string')
       return storage.isVolatile === true
-        ? cannotRejoin(answer)
+        ? cannotRejoin(answer, adviceFor(this.request.audience))
         : refusal({ code: 'E_MEMBER_WIPED', text: 'this member has lost its data.' }, answer);
     return answer === undefined || isFailure(answer) ? answer : this.adopt(answer);
   }
@@ -308,9 +309,8 @@ function refusal({ code, text }: Pick<Failure, 'code' | 'text'>, why: string): F
   return lostData(code, `${text} Self-repair is not possible: ${why}`);
 }
 
-function cannotRejoin(why: string): Failure {
+function cannotRejoin(why: string, { restartAll }: Advice): Failure {
   const fact = `this member keeps its data in memory, so it has restarted empty, and the others cannot take it back: ${why}`;
-  const advice =
-    'Stop all members and start them again, which begins with an empty state. To survive a restart, use the file storage, or run at least three members and restart one only when all are ready.';
+  const advice = `To go on, ${restartAll}. To survive a restart, use the file storage, or run at least three members and restart one only when all are ready.`;
   return failure('E_MEMBER_WIPED', { fact, advice }, 65);
 }

@@ -1,6 +1,7 @@
 import { failure } from '@quorate/interface';
 import type { Failure, MemberId } from '@quorate/interface';
 import { splitCode } from '@quorate/runtime/internal';
+import type { Advice } from '@quorate/runtime/internal';
 import type { Uses } from '../components.ts';
 import type { PeerAdmission } from './admission.ts';
 import { MemberStop } from '../member-stop.ts';
@@ -11,21 +12,26 @@ import type { LinkRefusal } from './refusal-fields.ts';
 /** The reason with which a member closes its links after learning that its disk was wiped. */
 export const wipedReason = 'E_MEMBER_WIPED: the data directory of this member was replaced; it cannot join';
 
-function wipedFailure<M>({ advice: { ownPreviousDirectory, noData }, options }: ReplicaContext<M>): Failure {
-  if (options.storage.isVolatile === true) return restartedEmpty(options.repairs?.replacesWiped === true);
+function wipedFailure<M>({ advice, options }: ReplicaContext<M>): Failure {
+  if (options.storage.isVolatile === true) return restartedEmpty(advice, options.repairs?.replacesWiped === true);
   const fact =
     'this is not the data directory that the other members know. It was emptied or replaced, so the votes and entries that this ' +
     'member acknowledged are gone, and the others refuse it.';
   const again = 'If you restored this directory from the same backup a second time, restore the other members again too.';
-  return failure('E_MEMBER_WIPED', { fact, advice: `${ownPreviousDirectory} ${noData} ${again}` }, 65);
+  return failure('E_MEMBER_WIPED', { fact, advice: `${advice.ownPreviousDirectory} ${advice.noData} ${again}` }, 65);
 }
 
-function restartedEmpty(hasAsked: boolean): Failure {
+function restartedEmpty(advice: Advice, hasAsked: boolean): Failure {
   const fact = 'this member keeps its data in memory, so it has restarted empty, and the others refuse it.';
-  const advice = hasAsked
-    ? 'Start it again while a majority of them runs. They take it back if they use the memory storage too, or repair wiped members.'
+  const toRejoin = hasAsked
+    ? `Start it again while a majority of them runs, and give those that keep their data ${advice.repairWiped}.`
     : 'To rejoin by itself, it needs a state in memory, self-repair left on, and a second transport: give "transport" as a name or a function, or pass a function as "joinTransport".';
-  return failure('E_MEMBER_WIPED', { fact, advice: `${advice} Otherwise stop all members, and start them again.` }, 65);
+  const byHand = `Or replace it: ${advice.replaceMember}, then ${advice.startEmpty}.`;
+  return failure(
+    'E_MEMBER_WIPED',
+    { fact, advice: `${toRejoin} ${byHand} If a majority has lost its data, ${advice.restartAll}.` },
+    65,
+  );
 }
 
 /**
@@ -51,6 +57,13 @@ export class Exclusion<M> {
     return code === 'E_MEMBER_WIPED' && identity !== undefined && fields.diskId === identity.diskId;
   }
 
+  /** Returns the text of a refusal for the errors of calls, which is this member's own if the peer's advice does not fit it. */
+  causeOf(refusal: LinkRefusal): string {
+    const { member } = this.parts;
+    const isVolatile = this.namesOwnDisk(refusal) && member.options.storage.isVolatile === true;
+    return isVolatile ? `E_MEMBER_WIPED: ${wipedFailure(member).text}` : refusal.text;
+  }
+
   /** Logs a warning from the transport, and excludes or stops this member if the warning is such a refusal. */
   onWarning(peer: MemberId | undefined, refusal: LinkRefusal): void {
     const { admission, member } = this.parts;
@@ -58,11 +71,13 @@ export class Exclusion<M> {
     const isOtherHistory = code === 'E_OTHER_HISTORY';
     const namesOwnHistory = isOtherHistory && member.history !== undefined && fields.history === member.history;
     const wiped = this.namesOwnDisk(refusal) || (this.hasFoundedAlone && namesOwnHistory);
-    if (wiped && !this.hasLoggedWiped) {
+    // A member in memory has no earlier directory, which the peer advises. One that asks for repairs ends with its own text at once.
+    const isVolatile = wiped && member.options.storage.isVolatile === true;
+    if (wiped && !this.hasLoggedWiped && !(isVolatile && this.replacesWiped)) {
       this.hasLoggedWiped = true;
       member.log('error', `E_MEMBER_WIPED: ${wipedFailure(member).text}`);
     }
-    member.log(wiped || isOtherHistory ? 'error' : 'warn', text, peer);
+    if (!isVolatile) member.log(wiped || isOtherHistory ? 'error' : 'warn', text, peer);
     if (code === 'E_CLUSTER_ID' && fields.clusterId === member.options.clusterId)
       member.post(() => this.stopFounding(fields.owner ?? ''));
     const namesSelf = fields.member === member.options.self;

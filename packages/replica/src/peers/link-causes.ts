@@ -35,11 +35,11 @@ export class LinkCauses<M> {
   }
 
   /** Records a warning of the transport, which may name the peer only by its URL. */
-  warned(peer: MemberId | undefined, text: string): void {
+  warned(peer: MemberId | undefined, text: string, cause: string = text): void {
     const { roster } = this.member;
     const id = peer ?? roster.config.members.find(({ peerUrls }) => peerUrls.some((url) => text.includes(`[${url}]`)))?.id;
     // Anybody can claim any id, so only those of members are recorded.
-    if (id !== undefined && this.latest.get(id) !== null && roster.info(id) !== undefined) this.disconnected(id, text);
+    if (id !== undefined && this.latest.get(id) !== null && roster.info(id) !== undefined) this.disconnected(id, cause);
   }
 
   /** Returns one sentence or more for each peer that is not connected, each after a space. */

@@ -167,7 +167,7 @@ export class Links<M> {
     const wiped = this.exclusion.namesOwnDisk(refusal);
     // While its disk is stalled this member refuses the links itself, which is no problem of the peer.
     if (peer !== undefined && !this.member.diskHealth.isStalled) this.lastProblems.set(peer, { peer, code, wiped });
-    this.causes.warned(peer, text);
+    this.causes.warned(peer, text, this.exclusion.causeOf(refusal));
     this.exclusion.onWarning(peer, refusal);
   }
 

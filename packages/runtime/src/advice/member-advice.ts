@@ -62,6 +62,11 @@ const wordings = {
   },
   allowRepair: { operator: 'Start it with --self-repair', member: 'Open it with the option "selfRepair"' },
   allowWiped: { operator: 'Give it --self-repair-wiped too', member: 'Give it { selfRepair: { wiped: true } } too' },
+  repairWiped: { operator: '--self-repair and --self-repair-wiped', member: '{ selfRepair: { wiped: true } }' },
+  restartAll: {
+    operator: 'stop all members, and start them with --initial-cluster-state new, which begins with an empty state',
+    member: 'stop all members, and open them as at their first start, which begins with an empty state',
+  },
   finishRepair: { operator: 'To finish it, pass --self-repair', member: 'To finish it, pass the option "selfRepair"' },
 
   // The list of members

@@ -36,7 +36,7 @@ describe.each(protocols)('%s', (_name, core) => {
       await (await open('n2')).execute(1, { timeoutMs: 30_000 });
       await cluster.at('n2').close();
       const startMs = cluster.host.monotonicMs();
-      await expect(open('n2')).rejects.toThrow(/^E_MEMBER_WIPED: .* a cluster of 2 voters needs all of them.* Stop all members/u);
+      await expect(open('n2')).rejects.toThrow(/^E_MEMBER_WIPED: .* a cluster of 2 voters needs all of them.* stop all members/u);
       expect(cluster.host.monotonicMs() - startMs).toBeLessThan(1000);
       await cluster.at('n1').close();
       await open('n1');
@@ -49,7 +49,9 @@ describe.each(protocols)('%s', (_name, core) => {
       await Promise.all([cluster.at('n1').close(), cluster.at('n2').close()]);
       const results = await Promise.allSettled(['n1', 'n2'].map((name) => cluster.openFounder(name, inMemory(cluster))));
       for (const result of results)
-        expect(String(Reflect.get(result, 'reason'))).toMatch(/E_MEMBER_WIPED: .* stop all members/iu);
+        expect(String(Reflect.get(result, 'reason'))).toMatch(
+          /E_MEMBER_WIPED: .*cannot take it back.*E_NO_QUORUM.* stop all members/u,
+        );
       expect(await cluster.at('n3').read(({ total }) => total, { consistency: 'local' })).toBe(1);
     }));
 });
@@ -65,7 +67,7 @@ test.each([
     const { voters } = cluster.at('n1').status().config;
     await cluster.at('n3').close();
     await expect(cluster.openFounder('n3', inMemory(cluster))).rejects.toThrow(
-      /^E_MEMBER_WIPED: .* if they use the memory storage too/u,
+      /^E_MEMBER_WIPED: .* give those that keep their data \{ selfRepair: \{ wiped: true \} \}/u,
     );
     expect(cluster.at('n1').status().config.voters).toEqual(voters);
   }),
@@ -94,6 +96,8 @@ test('a member without a second transport is told how to get one', () =>
     await cluster.at('n3').close();
     await cluster.openFounder('n3', alone());
     await cluster.until(() => cluster.log.some((line) => /^n3: E_MEMBER_WIPED: .*"joinTransport"/u.test(line)));
+    await expect(cluster.at('n3').ready()).rejects.toThrow('"joinTransport"');
+    expect(cluster.log.filter((line) => line.startsWith('n3: ')).join()).not.toContain('that it had before');
     expect(cluster.at('n3').status().applied).toBe(0);
   }));
 
