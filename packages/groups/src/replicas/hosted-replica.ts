@@ -1,7 +1,7 @@
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { failure, invariant, isFailure } from '@quorate/interface';
 import type { ConsensusError, Failure, MemberId, StateMachine, Storage } from '@quorate/interface';
-import { advised, defaultGraceMs, splitCode } from '@quorate/runtime/internal';
+import { advised, splitCode } from '@quorate/runtime/internal';
 import { callEngine, warnOfHang } from '@quorate/member/internal';
 import { createReplica } from '@quorate/replica';
 import type { Replica, ReplicaEvent, ReplicaOptions, StopOptions } from '@quorate/replica';
@@ -185,7 +185,8 @@ export class HostedReplica {
       versionLimit: (isLinked) => this.versionLimit.get(isLinked),
       // A replica of this group may move to any node.
       featureObstacle: (feature) => context.directoryReplica.hooks.featureObstacle(feature),
-      graceMs: defaultGraceMs(context.electionTimeoutMs),
+      // The directory's replica does the waiting for peers that know more. Here the option only sets the pace of polls.
+      graceMs: context.electionTimeoutMs,
       snapshotCount: options.snapshotCount,
       scrubIntervalMs: options.scrubIntervalMs,
       idRetentionMs: options.idRetentionMs,

@@ -145,6 +145,8 @@ export class MemberStart<M> {
     const parts = program.partsFor(resolved);
     const diskId = newDiskId(host);
     const graceMs = defaultGraceMs(electionTimeoutMs);
+    // Self-healing sends ten heartbeats per `graceMs`, and must not suspect a member between two of them.
+    const timeoutMs = Math.max(electionTimeoutMs, graceMs / 5);
     const replica: Replica = createReplica<M>({
       ...replicaSettingsOf(options, program),
       ...parts,
@@ -163,8 +165,8 @@ export class MemberStart<M> {
       },
       newDiskId: diskId,
       newLifeId: newIncarnationId(host),
-      // Self-healing uses a fixed timeout, because that strategy wrongly suspects a member least often. It spans ten heartbeats.
-      ...(standbys.length > 0 && { healing: { standbys, afterMs, detector: fixedTimeout({ timeoutMs: graceMs }) } }),
+      // Self-healing uses a fixed timeout, because that strategy wrongly suspects a member least often.
+      ...(standbys.length > 0 && { healing: { standbys, afterMs, detector: fixedTimeout({ timeoutMs }) } }),
     });
     return { replica, identity, diskId };
   }

@@ -51,13 +51,13 @@ export async function askForRepair(petition: RepairPetition, ask: Ask): Promise<
       if (isNew) logged.set(url, answer);
       if (given !== undefined || !reasons.has(url)) reasons.set(url, answer);
       answers.push(answer);
-      wasPutOff ||= notYet.test(answer);
-      // The deadline cuts the last answers short, which must not pass for a cluster that does not know this member.
-      const isUnknown = !answers.some((one) => notYet.test(one)) && !(wasPutOff && host.monotonicMs() >= deadlineMs);
-      if (isTentative && answers.length === urls.length && isUnknown) return undefined;
       // The pause also lets the events of the last connection pass, so that they are not taken for the next answer.
       await pause(host, retryMs);
     }
+    const isPutOff = answers.some((one) => notYet.test(one));
+    wasPutOff ||= isPutOff;
+    // The deadline cuts the last answers short, which must not pass for a cluster that does not know this member.
+    if (isTentative && !isPutOff && !(wasPutOff && host.monotonicMs() >= deadlineMs)) return undefined;
     const isOver = answers.every((one) => ofMember.test(one));
     if (isOver || host.monotonicMs() >= deadlineMs) return [...reasons].map(([url, reason]) => `${url}: ${reason}`).join(' ');
     await pause(host, roundMs);

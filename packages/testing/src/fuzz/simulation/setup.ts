@@ -73,7 +73,7 @@ export function assembly(
       snapshotCount: plan.snapshotCount,
       scrubIntervalMs: plan.scrubIntervalMs,
       graceMs: defaultGraceMs(plan.electionTimeoutMs),
-      detector: fixedTimeout({ timeoutMs: defaultGraceMs(plan.electionTimeoutMs) }),
+      detector: fixedTimeout({ timeoutMs: plan.electionTimeoutMs }),
     };
   };
 }
