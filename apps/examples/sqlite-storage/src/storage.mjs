@@ -16,7 +16,7 @@ export const sqliteStorage = ({ directory }) => new SqliteStorage(resolve(direct
  * A member's identity, and the owner of its journal and snapshots.
  *
  * @implements {Required<Omit<Storage, 'freeBytes' | 'missingRoom' | 'scrub' | 'readRepair' | 'writeRepair' | 'setAside'
- *   | 'allowWrites' | 'forgetPeers' | 'watchFiles'>>}
+ *   | 'allowWrites' | 'forgetPeers' | 'watchFiles' | 'isVolatile'>>}
  */
 class SqliteStorage {
   #database;

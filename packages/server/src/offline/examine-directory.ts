@@ -122,8 +122,7 @@ async function workingCopy(
   host: Host,
   report: (text: string) => void,
 ): Promise<WorkingCopy | Failure> {
-  const { fileStorage } = await import('@quorate/storage-file');
-  const { overlayDisk } = await import('@quorate/storage-file');
+  const { fileStorage, overlayDisk } = await import('@quorate/storage-file');
   const forgotten = own.storage === undefined ? forgottenParts(directory) : undefined;
   if (forgotten !== undefined) return forgotten;
   const source = (await own.storage?.(directory, host)) ?? fileStorage({ directory, disk: overlayDisk(), host, report });

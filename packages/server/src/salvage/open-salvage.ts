@@ -49,8 +49,7 @@ async function salvage(
 ): Promise<Omit<OpenSalvage, 'spill' | 'close'>> {
   const timing = defaultTimers();
   const cores = core === undefined ? await Promise.all(protocolNames.map((name) => builtInCore(name, timing))) : [core];
-  const { fileSharedStorage } = await import('@quorate/storage-file');
-  const { overlayDisk } = await import('@quorate/storage-file');
+  const { fileSharedStorage, overlayDisk } = await import('@quorate/storage-file');
   const host = nodeHost();
   const repairs: string[] = [];
   const survivors = directories.map((directory) => {

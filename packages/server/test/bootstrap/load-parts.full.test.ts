@@ -23,7 +23,7 @@ test('reports a transport whose package is not installed, and still loads the ot
     .trim()
     .split('\n');
   expect(lines.map((line) => JSON.parse(line) as unknown)).toEqual([
-    { code: 'E_TRANSPORT', exit: 78, text: 'the transport zeromq cannot be loaded here (not here). Use --transport tcp.' },
+    { code: 'E_TRANSPORT', exit: 78, text: 'the transport zeromq cannot be loaded here (not here). Use the transport tcp.' },
     { delivery: 'fifo' },
     { delivery: 'fifo' },
   ]);

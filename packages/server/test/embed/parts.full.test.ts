@@ -34,14 +34,14 @@ test.each<[string, (name: string) => Partial<Options>]>([
   expect(await joined.execute('x'.repeat(5_000_000), call)).toBe(5_000_000);
 });
 
-test('a voter with the storage memory is refused after a restart, because it has lost its votes', async () => {
+test('without self-repair, a voter with the storage memory is refused after a restart, because it has lost its votes', async () => {
   const [n1 = '', n2 = '', n3 = ''] = await freeUrls(3);
   const members = { n1, n2, n3 };
   const all = await Promise.all(Object.keys(members).map((name) => open({ name, members })));
   for (const member of all) await member.execute('x', call);
   await all[2]?.close();
   const lines: string[] = [];
-  await open({ name: 'n3', members, onEvent: (event) => void (event.type === 'log' && lines.push(event.text)) });
+  await open({ name: 'n3', members, selfRepair: false, onEvent: (event) => void (event.type === 'log' && lines.push(event.text)) });
   await vi.waitFor(() => expect(lines.join('\n')).toContain('E_MEMBER_WIPED: this is not the data directory'), 30_000);
   expect(await all[0]?.execute('x', call)).toBe(4);
 });
