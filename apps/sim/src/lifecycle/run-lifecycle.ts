@@ -7,7 +7,7 @@ import { traceText } from '../trace/trace-format.ts';
 import type { TracedRun } from '../trace/traced-run.ts';
 import { Clients } from './clients.ts';
 import { Cluster } from './cluster.ts';
-import type { ClusterSetup } from './cluster.ts';
+import type { ClusterSetup, Machine } from './cluster.ts';
 import { Faults } from './faults.ts';
 import { watchGroups } from './health.ts';
 import { Operator } from './operator.ts';
@@ -61,8 +61,10 @@ export async function found(cluster: Cluster, operator: Operator): Promise<void>
     if (machine === absent) machine.state = 'lost';
     else cluster.enlist(machine, founders.includes(machine) ? 'found' : 'join', founders.includes(machine) ? founders : first);
   }
+  // The standby may replace a founder that is paused before its first link.
+  const hasMet = (one: Machine): boolean => one.ownId !== undefined || (copies.idsOf(one) > 0 && !cluster.isListed(one));
   const hasAll = async (): Promise<string | undefined> =>
-    cluster.used.every(({ ownId }) => ownId !== undefined) && copies.config.members.every(({ becomes }) => becomes === undefined)
+    cluster.used.every(hasMet) && copies.config.members.every(({ becomes }) => becomes === undefined)
       ? undefined
       : 'not all members have met';
   const problem =

@@ -242,3 +242,8 @@ describe('the command', { timeout: 120_000 }, () => {
     expect(await command(`${line} --workload lifecycle`)).toMatchObject({ code: 64, err: expect.stringContaining('lifecycle') });
   });
 });
+
+test('the checks follow a founder that is replaced before its first link', { timeout: 120_000 }, async () => {
+  const subject = anySubjectOf({ protocol: 'raft', workload: 'lifecycle' });
+  expect(await runPlan(subject, subject.planOf(42, 3))).toMatchObject({ violations: [], marks: { 'standby took a vote': 1 } });
+});
