@@ -1,3 +1,6 @@
+/** The entry points that export only types. */
+const typesOnly = ['@quorate/runtime'];
+
 /**
  * A program that loads every entry point with `import`. It detects leftover TypeScript syntax, files that were not packed, and
  * undeclared dependencies.
@@ -6,7 +9,8 @@ export function loadWithImport(entries) {
   return `const problems = [];
 for (const entry of ${JSON.stringify(entries)}) {
   try {
-    if (Object.keys(await import(entry)).length === 0) problems.push(entry + ' exports nothing');
+    const isEmpty = Object.keys(await import(entry)).length === 0;
+    if (isEmpty && !${JSON.stringify(typesOnly)}.includes(entry)) problems.push(entry + ' exports nothing');
   } catch (error) {
     problems.push(entry + ': ' + error.message);
   }

@@ -118,10 +118,12 @@ async function publishPatch(trial, folder) {
 
 /** `server` and its other dependencies were published before the patches, and must accept them. */
 async function installPatches(trial) {
-  const { project } = trial;
+  const { project, registry } = trial;
   mkdirSync(project);
   writeJson(join(project, 'package.json'), { private: true, type: 'module', dependencies: { '@acme/server': '0.1.0' } });
-  await run(trial, 'npm', ['install'], project);
+  // The registry on loopback has only this scope, so protobufjs comes from the one that npm is set to.
+  const args = ['install', '--no-audit', '--ignore-scripts', `--@acme:registry=${registry.url}`];
+  succeeded((await runChild('npm', args, { cwd: project, limitMs })).problem);
   const scope = join(project, 'node_modules', '@acme');
   for (const name of readdirSync(scope)) {
     assert.equal(readManifest(join(scope, name)).version, patched.includes(name) ? '0.1.1' : '0.1.0', name);
