@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { protocols, TestCluster } from '../../../tests/support/node-cluster.ts';
 import { resolveNodeOptions } from '../src/api/node-options.ts';
 import { startNode } from '../src/api/open-node.ts';
+import { isRejoining } from '../src/node/repair-check.ts';
 
 const start = (given) =>
   startNode(
@@ -26,4 +27,16 @@ test.each(protocols)('%s: nodes in memory keep their groups through a rolling re
     for (const group of groups) expect(cluster.holders(group)).toEqual(['n1', 'n2', 'n3']);
     expect(await addToAll(name)).toEqual(groups.map(() => i + 2));
   }
+});
+
+test.each([
+  [0, false],
+  [1, true],
+])('a node that was replaced %i times waits for a group that counts on a lost node: %s', (own, waits) => {
+  const context = {
+    storage: { isVolatile: true },
+    directoryReplica: { status: () => ({ repairs: { own }, config: { members: [{ id: 1 }] } }) },
+    directory: { groups: new Map([[1, { replicas: [{ node: 1 }, { node: 2 }] }]]) },
+  };
+  expect(isRejoining(context as never)).toBe(waits);
 });

@@ -118,6 +118,7 @@ describe.each(kinds)('links over %s', (_name, kind) => {
       line.startsWith('error E_MEMBER_WIPED: this is not the data directory that the other members know'),
     );
     expect(ownWarnings).toHaveLength(1);
+    expect(logged(node)).toContainEqual(expect.stringMatching(/^error .*has a different data directory/u));
     for (const other of others) expect(logged(other).filter((line) => line.startsWith('error'))).toEqual([]);
     const troubles = others.map(({ id }) => ({ peer: id, code: 'E_MEMBER_WIPED', wiped: true }));
     expect(node.replica.status().troubles.toSorted((a, b) => a.peer - b.peer)).toEqual(troubles);
