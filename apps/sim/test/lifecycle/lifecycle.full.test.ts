@@ -244,6 +244,6 @@ describe('the command', { timeout: 120_000 }, () => {
 });
 
 test('the checks follow a founder that is replaced before its first link', { timeout: 120_000 }, async () => {
-  const subject = anySubjectOf({ protocol: 'raft', workload: 'lifecycle' });
+  const subject = anySubjectOf({ protocol: 'raft', workload: 'lifecycle' }, undefined);
   expect(await runPlan(subject, subject.planOf(42, 3))).toMatchObject({ violations: [], marks: { 'standby took a vote': 1 } });
 });

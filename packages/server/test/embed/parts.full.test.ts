@@ -41,7 +41,12 @@ test('without self-repair, a voter with the storage memory is refused after a re
   for (const member of all) await member.execute('x', call);
   await all[2]?.close();
   const lines: string[] = [];
-  await open({ name: 'n3', members, selfRepair: false, onEvent: (event) => void (event.type === 'log' && lines.push(event.text)) });
+  await open({
+    name: 'n3',
+    members,
+    selfRepair: false,
+    onEvent: (event) => void (event.type === 'log' && lines.push(event.text)),
+  });
   await vi.waitFor(() => expect(lines.join('\n')).toContain('E_MEMBER_WIPED: this is not the data directory'), 30_000);
   expect(await all[0]?.execute('x', call)).toBe(4);
 });
