@@ -321,6 +321,9 @@ catalogs:
     typescript:
       specifier: 7.1.2
       version: 7.1.2
+    valibot:
+      specifier: 1.6.0
+      version: 1.6.0
     verdaccio:
       specifier: 6.10.4
       version: 6.10.4
@@ -339,6 +342,9 @@ catalogs:
     zeromq:
       specifier: 6.8.0
       version: 6.8.0
+    zod:
+      specifier: 4.7.3
+      version: 4.7.3
 
 overrides:
   typedoc>typescript: 6.0.3
@@ -528,6 +534,9 @@ importers:
       ws:
         specifier: 'catalog:'
         version: 8.23.4
+      zod:
+        specifier: 'catalog:'
+        version: 4.7.3
     devDependencies:
       '@quorate/conformance':
         specifier: workspace:^
@@ -1838,12 +1847,18 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
+      valibot:
+        specifier: 'catalog:'
+        version: 1.6.0(typescript@7.1.2)
       vite:
         specifier: 'catalog:'
         version: 8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1)
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@types/node@26.6.13)(@vitest/coverage-v8@5.1.2)(vite@8.4.6(@types/node@26.6.13)(jiti@2.7.0)(yaml@2.9.1))
+      zod:
+        specifier: 'catalog:'
+        version: 4.7.3
 
   tests/interop:
     devDependencies:
@@ -5775,6 +5790,14 @@ packages:
     resolution: {integrity: sha512-pMZTvIkT1d+TFGvDOqodOclx0QWkkgi6Tdoa8gC8ffGAAqz9pzPTZWAybbsHHoED/ztMtkv/VoYTYyShUn81hA==}
     engines: {node: '>= 0.4.0'}
 
+  valibot@1.6.0:
+    resolution: {integrity: sha512-r8Cpu38zehdfONp8KbtWDDAFR3S3sklmSm0hAn61yC5WUKJvMr4LTds+c3kQqkjw4bKliHlo29doqZk0mbiTXQ==}
+    peerDependencies:
+      typescript: '>=5'
+    peerDependenciesMeta:
+      typescript:
+        optional: true
+
   validate-npm-package-name@5.0.1:
     resolution: {integrity: sha512-OljLrQ9SQdOUqTaQxqL5dEfZWrXExyyWsozYlAWFawPVNuD83igl7uJD2RTkNMbniIYgt8l81eCJGIdQF7avLQ==}
     engines: {node: ^14.17.0 || ^16.13.0 || >=18.0.0}
@@ -5974,8 +5997,8 @@ packages:
     resolution: {integrity: sha512-0LBpwZKNn4e6YZRDuHVvzXsSHlCx6nTk2B0O9KWQ2vUe3lau7PYPcmnFpJfOwEUTNcKn39x4GgzVU+dQyIJnNg==}
     engines: {node: '>= 12'}
 
-  zod@4.6.7:
-    resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
+  zod@4.7.3:
+    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
 
 snapshots:
 
@@ -8026,7 +8049,7 @@ snapshots:
       package-manager-detector: 1.9.0
       parse-standard-args: 0.7.0
       tinyexec: 1.3.1
-      zod: 4.6.7
+      zod: 4.7.3
 
   forwarded@0.2.0: {}
 
@@ -9310,6 +9333,10 @@ snapshots:
 
   utils-merge@1.0.1: {}
 
+  valibot@1.6.0(typescript@7.1.2):
+    optionalDependencies:
+      typescript: 7.1.2
+
   validate-npm-package-name@5.0.1: {}
 
   validator@13.15.26: {}
@@ -9492,4 +9519,4 @@ snapshots:
       cmake-ts: 1.0.2
       node-addon-api: 8.9.2
 
-  zod@4.6.7: {}
+  zod@4.7.3: {}

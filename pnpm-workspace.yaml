@@ -68,12 +68,14 @@ catalog:
   turbo: 2.11.20
   typedoc: 0.28.20
   typescript: 7.1.2
+  valibot: 1.6.0
   verdaccio: 6.10.4
   vite: 8.4.6
   vitest: 5.1.2
   ws: 8.23.4
   yaml: 2.9.1
   zeromq: 6.8.0
+  zod: 4.7.3
 
 # The root is the package that npm installs, and lists what only npm understands. These tools of tooling/toolbox, and the commands, are run from here.
 # The parts are here for the programs of the manual, which a reader saves in the root.

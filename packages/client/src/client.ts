@@ -1,5 +1,5 @@
 import { checkOptionNames } from '@quorate/interface';
-import type { ReadChoice, ReadLevel } from '@quorate/interface';
+import type { GivenOptions, ReadChoice, ReadLevel } from '@quorate/interface';
 import {
   checkBytes,
   checkCallback,
@@ -27,9 +27,9 @@ export interface CancelSignal {
 
 /** The timeout and cancellation of one call. A command that was already sent may still take effect after either. */
 export interface CallOptions {
-  readonly signal?: CancelSignal;
+  readonly signal?: CancelSignal | undefined;
   /** The timeout in milliseconds. Default: the client's `timeoutMs`. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** Options of a command. */
@@ -44,7 +44,7 @@ export interface ExecuteOptions extends CallOptions {
 /** Options of a read. */
 export interface ReadOptions extends CallOptions, ReadChoice {
   /** If true, the client sends no commands and no later reads until this read has completed or failed. Default: false. */
-  readonly barrier?: boolean;
+  readonly barrier?: boolean | undefined;
 }
 
 /**
@@ -100,7 +100,7 @@ const queryNames = ['deadlineMs', 'consistency', 'after', 'onServed', 'barrier']
  * await client.close();
  * ```
  */
-export function createClient(options: ClientOptions): Client {
+export function createClient(options: GivenOptions<ClientOptions>): Client {
   const resolved = resolveClientOptions(options);
   const machine = new NativeClient(resolved);
   const { host } = resolved;

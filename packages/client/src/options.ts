@@ -1,5 +1,5 @@
 import { ConsensusError, resolveOptions } from '@quorate/interface';
-import type { Host, MessageCodec, OptionTable, Transport } from '@quorate/interface';
+import type { GivenOptions, Host, MessageCodec, OptionTable, Transport } from '@quorate/interface';
 import type { RuntimeMessage } from '@quorate/runtime';
 
 /** The options of {@link createClient}. */
@@ -83,7 +83,7 @@ export const defaultClientOptions: Omit<ResolvedClientOptions, WithoutDefault> =
 });
 
 /** Fills in the defaults and validates the options. Throws an `E_USAGE` error that lists every problem. */
-export function resolveClientOptions(options: ClientOptions): ResolvedClientOptions {
+export function resolveClientOptions(options: GivenOptions<ClientOptions>): ResolvedClientOptions {
   return resolveOptions(table, options);
 }
 

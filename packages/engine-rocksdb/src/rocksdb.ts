@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { failure, resolveOptions } from '@quorate/interface';
-import type { Failure } from '@quorate/interface';
+import type { GivenOptions, Failure } from '@quorate/interface';
 import type { RecordEngine } from '@quorate/shards';
 import type { EngineDatabase, EngineRequest } from '@quorate/shards/internal';
 import { loadBinding } from './binding.ts';
@@ -42,7 +42,7 @@ const prefix = 'node-';
  * const node = await openNode({ name: 'n1', members: { n1: 'tcp://127.0.0.1:7001' }, records, engine: rocksdb() });
  * ```
  */
-export function rocksdb(options: RocksdbOptions = {}): RecordEngine {
+export function rocksdb(options: GivenOptions<RocksdbOptions> = {}): RecordEngine {
   const { directory, cacheBytes } = resolveOptions<RocksdbOptions>(table, options);
   const binding = loadBinding();
   return {

@@ -88,6 +88,8 @@ export class ConsensusError extends Error {
    * time, and `full-nodes` an `E_PLACEMENT` that the nodes could meet if they had room.
    */
   declare readonly reason?: 'unconfirmed' | 'full-nodes';
+  /** What the schema of `withInput` has found wrong with the call, up to 20 issues. `path` leads to the field. Absent for other errors. */
+  declare readonly issues?: readonly { readonly message: string; readonly path: readonly (string | number)[] }[];
 
   constructor(code: ConsensusErrorCode, text: string, outcome: Outcome, leaderHint?: MemberId) {
     super(`${code}: ${text}`);

@@ -59,7 +59,7 @@ export { describeMachine, isSameMachine, machineMismatch } from './storage/machi
 export type { MachineName } from './storage/machine-name.ts';
 export type { MemberFeatures } from './network/member-features.ts';
 export { optionsError, resolveOptions } from './validation/options.ts';
-export type { OptionRule, OptionRules, OptionTable, OptionTest } from './validation/options.ts';
+export type { GivenOptions, OptionRule, OptionRules, OptionTable, OptionTest } from './validation/options.ts';
 export type { Incarnation, IncarnationHistory, IncarnationProgress } from './storage/incarnations.ts';
 export type { SnapshotMeta, SnapshotStore, SnapshotWriter } from './storage/snapshot.ts';
 export type {

@@ -16,17 +16,17 @@ export type ReadLevel = Consistency | 'session';
 /** The consistency options of one read. */
 export interface ReadChoice {
   /** The consistency level. Default: `linearizable`. */
-  readonly consistency?: ReadLevel;
+  readonly consistency?: ReadLevel | undefined;
   /**
    * Makes a `session` read wait until this index is applied, for example the {@link ReadReport} index of another client. With any
    * other level it is an `E_USAGE` error.
    */
-  readonly after?: Index;
+  readonly after?: Index | undefined;
   /**
    * Called just before the result is delivered, with the method that served the read. It is not called if the member runs an
    * older release that sends no reports.
    */
-  readonly onServed?: (report: ReadReport) => void;
+  readonly onServed?: ((report: ReadReport) => void) | undefined;
 }
 
 /** How a read was served. */

@@ -1,5 +1,5 @@
 import { ConsensusError, resolveOptions } from '@quorate/interface';
-import type { Crc32 } from '@quorate/interface';
+import type { GivenOptions, Crc32 } from '@quorate/interface';
 import { defaultSchemes, parseAddress, urlForms } from './tcp-address.ts';
 
 /** The options of a transport that is built on links. */
@@ -57,7 +57,7 @@ export const defaultLinkOptions: LinkOptions = {
  * gives the function name to use in that error, the largest frame that the wire format allows, and the binding's `schemes`.
  */
 export function resolveLinkOptions(
-  options: Partial<LinkOptions>,
+  options: GivenOptions<Partial<LinkOptions>>,
   binding: { readonly name: string; readonly maxFrameBytes: number; readonly schemes?: readonly string[] | undefined },
 ): LinkOptions {
   const { schemes = defaultSchemes } = binding;

@@ -2,8 +2,9 @@ import { createClient, defaultClientOptions } from '@quorate/client';
 import type { Client, ClientOptions, ExecuteOptions, ReadOptions } from '@quorate/client';
 import { runtimeCodec } from '@quorate/codec-protobuf';
 import { argumentError, ConsensusError, decodeText } from '@quorate/interface';
+import type { GivenOptions } from '@quorate/interface';
 import { TimeBudget } from '@quorate/replica/internal';
-import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
+import type { EventOptions, Followed, LoggedEvent, SubscribeOptions, Subscription } from './changes/change-stream.ts';
 import { ClientChanges } from './changes/client-changes.ts';
 import { watchState } from './changes/watch.ts';
 import { closable } from './disposal.ts';
@@ -37,22 +38,24 @@ export interface StateClient<State, Command, Reply, Event extends object = objec
    * throws what the selector throws. The first value fails as `read` does; after it, the iteration outlasts failovers and outages.
    * Each change of the state fetches the whole state, once for all watchers of this client.
    */
-  watch<Value>(selector: (state: State) => Value, options?: StopSignalOptions): AsyncIterableIterator<Value>;
+  watch<Value>(selector: (state: State) => Value, options?: SubscribeOptions): Subscription<Value>;
   /**
-   * Iterates over the events that `apply` emits from now on, in log order and each once, also across a failover. Later calls of this
+   * Iterates over the events that `apply` emits from now on, or `after` a position, in log order and each once, also across a failover. Later calls of this
    * client wait until the iteration has begun, which fails as `read` does. It ends with `break`, the signal or `close`, and throws
    * `E_COMPACTED` instead of skipping events that the member no longer has. Members of older releases cause `E_VERSION`.
    */
-  events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;
+  events(options?: EventOptions): Subscription<LoggedEvent<Event>>;
+  /** Iterates over what `selector` returns for the whole state, and then over the events after that state, as a member's `follow` does. */
+  follow<Value>(selector: (state: State) => Value, options?: SubscribeOptions): Subscription<Followed<Value, Event>>;
 }
 
 /** The options of {@link connect}. Those not listed here are the options of `createClient`, which requires `transport` and `host`. */
-export interface ConnectOptions extends Omit<ClientOptions, 'endpoints' | 'codec'> {
+export interface ConnectOptions extends GivenOptions<Omit<ClientOptions, 'endpoints' | 'codec'>> {
   /**
    * If true, commands, requests and replies are bytes. Use it for members that were opened with `stateMachine` instead of
    * `state`. Default false.
    */
-  readonly bytes?: boolean;
+  readonly bytes?: boolean | undefined;
 }
 
 /**
@@ -71,7 +74,7 @@ export function connect(urls: string | readonly string[], options: ConnectOption
 export function connect<State extends object, Command, Reply, Event extends object, Q extends Queries<State> = Queries<State>>(
   urls: string | readonly string[],
   options: ConnectOptions & { readonly state: StateDefinition<State, Command, Reply, Event, Q> },
-): StateClient<State, Command, Reply, Event> & QueryCalls<Q, ReadOptions>;
+): StateClient<State, Command, Reply, Event> & QueryCalls<Q, Event, ReadOptions>;
 export function connect<State = unknown, Command = unknown, Reply = unknown, Event extends object = object>(
   urls: string | readonly string[],
   options: ConnectOptions,
@@ -124,6 +127,10 @@ function stateClientOf(
         ? watchState(selector, options, changes.sourceOf(wholeState, decodeState))
         : (changes.watchQuery(encodeQuery(selector, 'selector'), options) as never),
     events: (options) => changes.events(options),
+    follow: (selector, options) =>
+      typeof selector === 'function'
+        ? changes.follow(wholeState, (answer) => selectFrom(decodeState(answer), selector), options)
+        : (changes.follow(encodeQuery(selector, 'selector'), decodeResult, options) as never),
     status: () => client.status(),
     close: (...given: []) => {
       const closed = client.close(...given);

@@ -14,11 +14,19 @@ export type { MemberOf, StateMember } from './state/state-member.ts';
 export type { Member } from './member.ts';
 export type { ExecuteOptions, MemberContact, PeerStatus, SnapshotInfo } from '@quorate/replica';
 export { defineState } from './state/define-state.ts';
+export { withInput } from './state/with-input.ts';
 export { versionOf } from './state/shape/version-of.ts';
 export type { CommandOf, CommandsDefinition, EventOf, MutationsDefinition } from './state/define-state.ts';
 export type { Output, StateDefinition } from './state/state-definition.ts';
 export type { Execute, ReplyTo } from './state/execute.ts';
-export type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
+export type {
+  EventOptions,
+  Followed,
+  LoggedEvent,
+  StopSignalOptions,
+  SubscribeOptions,
+  Subscription,
+} from './changes/change-stream.ts';
 export type { Leadership, LeaderTask } from './leader-task/while-leader.ts';
 export { connect } from './connect.ts';
 export type { ConnectOptions, StateClient } from './connect.ts';

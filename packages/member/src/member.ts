@@ -3,7 +3,7 @@ import type { Host } from '@quorate/interface';
 import { callOptionNames, scaledWaitMs } from '@quorate/runtime/internal';
 import { memberCalls } from '@quorate/replica';
 import type { CallOptions, MemberCalls, Replica } from '@quorate/replica';
-import type { LoggedEvent, StopSignalOptions } from './changes/change-stream.ts';
+import type { EventOptions, LoggedEvent, StopSignalOptions, Subscription } from './changes/change-stream.ts';
 import type { Observers } from './changes/observe-replica.ts';
 import { closable } from './disposal.ts';
 import type { Closable } from './disposal.ts';
@@ -18,9 +18,9 @@ export interface Member extends Omit<Replica, 'start' | 'stop' | 'moveLeader' | 
   /**
    * Iterates over copies of the events that `apply` emits from now on, in log order. History that the member replays after its start
    * is left out. The iteration ends with `break`, the signal or `close`. It throws `E_COMPACTED` instead of skipping events: if the
-   * consumer falls about 16 MiB behind, or the member catches up from a snapshot.
+   * consumer falls about 16 MiB behind, or the member catches up from a snapshot. With `after`, it resumes from a position instead.
    */
-  events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<object>>;
+  events(options?: EventOptions): Subscription<LoggedEvent<object>>;
   /**
    * Runs `task` once in each tenure of this member as the leader, after it has applied every earlier command. A run starts only
    * after the previous one has ended. Resolves when the signal or `close` has stopped it and the last run has ended. If the task throws

@@ -6,6 +6,9 @@ import { startMember } from './start-member.ts';
 import type { StateMember } from './state/state-member.ts';
 import type { Queries, QueryCalls } from './queries/query-types.ts';
 
+// The compiler explains a mistake by the last overload, so that is the usual one.
+/** Opens a member with a state machine, whose commands and replies are bytes. */
+export async function openMember<M = never>(given: MemberOptions<M>): Promise<Member>;
 /**
  * Opens a member from the parts that you give it: recovers its storage, applies the committed commands, and connects to the other
  * members. Resolves without waiting for a leader; commands wait until there is one. Rejects with an error whose `code` names the
@@ -35,9 +38,7 @@ export async function openMember<
   Q extends Queries<State> = Queries<State>,
 >(
   given: StateMemberOptions<State, Command, Reply, M, Event, Q>,
-): Promise<StateMember<State, Command, Reply, Event> & QueryCalls<Q>>;
-/** Opens a member with a state machine, whose commands and replies are bytes. */
-export async function openMember<M = never>(given: MemberOptions<M>): Promise<Member>;
+): Promise<StateMember<State, Command, Reply, Event> & QueryCalls<Q, Event>>;
 export async function openMember(given: object): Promise<object> {
   const options = resolveMemberOptions(given);
   return (

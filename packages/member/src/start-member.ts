@@ -65,7 +65,8 @@ async function startMachine<M>(
     partsFor: () => ({ stateMachine, clientGuard }),
     onCreated(replica) {
       limitMemory(replica, platform.memory, host, { stateMachine });
-      observers = observeReplica(replica, plain, host, options.limits?.clientBytes);
+      const { electionTimeoutMs } = start;
+      observers = observeReplica(replica, plain, host, { clientBytes: options.limits?.clientBytes, electionTimeoutMs });
     },
   });
   const { selfRepair, electionTimeoutMs } = start;

@@ -45,7 +45,18 @@
 //   member halts if it finds two different values for a chosen slot.
 
 import { invariant } from '@quorate/interface';
-import type { Core, CoreInput, CoreKind, CoreSetup, CoreStatus, Effects, EntryBatch, LinkId, MemberId } from '@quorate/interface';
+import type {
+  GivenOptions,
+  Core,
+  CoreInput,
+  CoreKind,
+  CoreSetup,
+  CoreStatus,
+  Effects,
+  EntryBatch,
+  LinkId,
+  MemberId,
+} from '@quorate/interface';
 import {
   configAt,
   failForwards,
@@ -128,7 +139,7 @@ import { onCatchUpTimeout } from './election/catch-up-timeout.ts';
  * const core = multiPaxos({ q1Size: 4, q2Size: 2 });
  * ```
  */
-export function multiPaxos(options: Partial<MultiPaxosOptions> = {}): CoreKind<MultiPaxosMessage> {
+export function multiPaxos(options: GivenOptions<Partial<MultiPaxosOptions>> = {}): CoreKind<MultiPaxosMessage> {
   const resolved = resolveMultiPaxosOptions(options);
   return {
     protocol: 'multi-paxos',

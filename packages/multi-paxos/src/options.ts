@@ -1,5 +1,5 @@
 import { coreTime, heartbeatProblems, leaseProblems, leaseRule, optionsError, resolveOptions } from '@quorate/interface';
-import type { LeaseOptions, OptionTable } from '@quorate/interface';
+import type { GivenOptions, LeaseOptions, OptionTable } from '@quorate/interface';
 import { alwaysIntersect, majorityOf } from '@quorate/quorum';
 
 /** The tuning options of Multi-Paxos. Times are milliseconds; the defaults suit a LAN. */
@@ -50,7 +50,7 @@ export const defaultMultiPaxosOptions: MultiPaxosOptions = Object.freeze({
 });
 
 /** Fills in the defaults and validates the options. Throws one `RangeError` (`E_USAGE`) that lists all problems. */
-export function resolveMultiPaxosOptions(given: Partial<MultiPaxosOptions>): MultiPaxosOptions {
+export function resolveMultiPaxosOptions(given: GivenOptions<Partial<MultiPaxosOptions>>): MultiPaxosOptions {
   return resolveOptions(table, given);
 }
 

@@ -1,5 +1,5 @@
 import { coreTime, heartbeatProblems, leaseProblems, leaseRule, resolveOptions } from '@quorate/interface';
-import type { LeaseOptions, OptionTable } from '@quorate/interface';
+import type { GivenOptions, LeaseOptions, OptionTable } from '@quorate/interface';
 
 /** The tuning options of Raft. Times are milliseconds; the defaults suit a LAN. */
 export interface RaftOptions {
@@ -55,7 +55,7 @@ export const defaultRaftOptions: RaftOptions = Object.freeze({
 });
 
 /** Fills in the defaults and validates the options. Throws one `RangeError` (`E_USAGE`) that lists all problems. */
-export function resolveRaftOptions(given: Partial<RaftOptions>): RaftOptions {
+export function resolveRaftOptions(given: GivenOptions<Partial<RaftOptions>>): RaftOptions {
   return resolveOptions(table, given);
 }
 

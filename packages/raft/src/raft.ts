@@ -41,7 +41,18 @@
 //   member halts if it finds a conflict at a committed entry, or two leaders of one term.
 
 import { invariant } from '@quorate/interface';
-import type { Core, CoreInput, CoreKind, CoreSetup, CoreStatus, Effects, EntryBatch, LinkId, MemberId } from '@quorate/interface';
+import type {
+  GivenOptions,
+  Core,
+  CoreInput,
+  CoreKind,
+  CoreSetup,
+  CoreStatus,
+  Effects,
+  EntryBatch,
+  LinkId,
+  MemberId,
+} from '@quorate/interface';
 import {
   cachedRun,
   configAt,
@@ -117,7 +128,7 @@ import { maybeAbortTransfer, maybeSendTimeoutNow, onTransfer } from './election/
  * const core = raft({ electionTimeoutMs: 500, heartbeatMs: 50 });
  * ```
  */
-export function raft(options: Partial<RaftOptions> = {}): CoreKind<RaftMessage> {
+export function raft(options: GivenOptions<Partial<RaftOptions>> = {}): CoreKind<RaftMessage> {
   const resolved = resolveRaftOptions(options);
   return {
     protocol: 'raft',

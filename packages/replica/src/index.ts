@@ -23,6 +23,7 @@ export type {
   EngineStatus,
   LinkStatus,
   LinkProblem,
+  FailingTimer,
   MemberContact,
   PeerStatus,
   PendingChange,

@@ -12,6 +12,7 @@ import { assemble, type MemberParts } from './assemble.ts';
 import type { CaptureDone } from './backup/captured-state.ts';
 import { envelopeKinds } from './apply/envelope.ts';
 import { entriesBetween } from './eras/era.ts';
+import { applicationOf } from './deploys/application.ts';
 import type { Feature } from './features/feature-table.ts';
 import type { MemberRequest, MembersDone } from './membership/member-calls.ts';
 import { checkedRequest } from './membership/request-check.ts';
@@ -41,10 +42,7 @@ export class MemberRuntime<M> implements Replica {
       this.parts;
     return {
       observe: (observer) => void (member.observer = observer),
-      servePolls: (handler) => {
-        clientServer?.servePolls(handler);
-        return clientServer !== undefined;
-      },
+      servePolls: (handler) => clientServer?.servePolls(handler),
       onTenure: (listener) => tenures.listen(listener),
       execute: (command, deadlineMs, options, done) => commands.submit(command, deadlineMs, options, done),
       commandIds: () => apply.commandIds.encode(),
@@ -66,6 +64,7 @@ export class MemberRuntime<M> implements Replica {
       diskStall: member.diskHealth,
       ageMs: (ordinal) => apply.marks.ageMs(ordinal, apply.clusterMs),
       replaceRank: () => member.diskHealth.replaceRank(),
+      logName: () => `${member.options.clusterId} ${member.history ?? member.identity?.historyCandidate ?? ''}`,
       logError: (text) => member.log('error', text),
       progress: () => ({
         index: apply.visible,
@@ -208,6 +207,7 @@ export class MemberRuntime<M> implements Replica {
     const { role, identity } = member;
     const current = snapshots.current;
     const core = member.core?.status();
+    const failingTimers = applicationOf(member.options.stateMachine)?.failingTimers() ?? [];
     const pendingChanges = this.parts.membership.pending.list();
     return {
       state: member.state,
@@ -238,6 +238,7 @@ export class MemberRuntime<M> implements Replica {
       },
       ...this.parts.versions.status(),
       ...this.parts.trials?.status(),
+      ...(failingTimers.length > 0 && { failingTimers }),
       ...this.parts.features.status(),
       ...member.memory.status(),
       ...(member.alive && this.certificates?.status()),

@@ -6,9 +6,9 @@ import type { CancelSignal } from './abort-listeners.ts';
 
 /** The timeout and cancellation of one call. A command that was already sent to the leader may still take effect after either. */
 export interface CallOptions {
-  readonly signal?: CancelSignal;
+  readonly signal?: CancelSignal | undefined;
   /** The timeout in milliseconds. Default: `limits.requestTimeoutMs`. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** Options of a command. */
@@ -18,7 +18,7 @@ export interface ExecuteOptions extends CallOptions {
    * to 128 bytes, and is remembered for an hour or for the next 100 000 ids, whichever ends first. The call fails with
    * `E_SESSION_EXPIRED` if 16 MiB of later replies have displaced the first one. Default: no id.
    */
-  readonly id?: string;
+  readonly id?: string | undefined;
 }
 
 /** Options of a read. */

@@ -11,8 +11,8 @@ import type { MemberContact, PeerStatus, ReplicaStatus, SnapshotInfo } from './r
 export interface ReplicaHooks {
   /** Sets the replica's only observer. To be told of every command, set it before `start`. */
   observe(observer: ReplicaObserver): void;
-  /** Sets the replica's only handler of long polls. Returns false if the replica serves no native clients. */
-  servePolls(handler: PollHandler): boolean;
+  /** Sets the replica's only handler of long polls. It has no effect if the replica serves no native clients. */
+  servePolls(handler: PollHandler): void;
   /**
    * Calls `listener` with the number of each tenure of this member, including the current one, and with undefined when that tenure
    * ends. Returns a function that removes the listener.
@@ -94,6 +94,8 @@ export interface ReplicaHooks {
   replaceRank(): number;
   /** Does what `Tenure.ageMs` does, on any member. It returns 0 in a cluster that has never run a leader task. */
   ageMs(ordinal: number): number;
+  /** Names the log to which indexes refer. It is the same on all members, and another after a restore or the loss of all data. */
+  logName(): string;
   /** Reports an error as a `log` event. */
   logError(text: string): void;
   /** Returns the parts of the status that are cheap enough to read for each request. */

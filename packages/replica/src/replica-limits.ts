@@ -1,4 +1,4 @@
-import type { CoreLimits } from '@quorate/interface';
+import type { GivenOptions, CoreLimits } from '@quorate/interface';
 import { scaledWaitMs } from '@quorate/runtime/internal';
 
 /**
@@ -94,7 +94,10 @@ export interface LinkBounds {
 }
 
 /** The limits as a caller passed them. They are validated later, together with the other options. */
-export type GivenLimits = (Partial<Omit<ReplicaLimits, 'core'>> & { readonly core?: Partial<CoreLimits> }) | null | undefined;
+export type GivenLimits =
+  | GivenOptions<Partial<Omit<ReplicaLimits, 'core'>> & { readonly core?: Partial<CoreLimits> }>
+  | null
+  | undefined;
 
 const mib = 1024 * 1024;
 /** The default payload size of one frame, unless a single command is larger. */

@@ -1,5 +1,6 @@
 import { resolveOptions } from '@quorate/interface';
 import type {
+  GivenOptions,
   Config,
   CoreKind,
   DetectorStrategy,
@@ -154,7 +155,7 @@ export interface ReplicaOptions<M> {
    */
   readonly idRetentionMs?: number | undefined;
   /** Overrides of the resource limits. Default: {@link defaultReplicaLimits}. */
-  readonly limits?: Partial<ReplicaLimits>;
+  readonly limits?: GivenOptions<Partial<ReplicaLimits>> | undefined;
   /**
    * Makes this one of many replicas on a node of `@quorate/groups`, whose limits hold besides its own. It then frees its buffers
    * when it is idle, and keeps its turns short. Default: the member has the process to itself.

@@ -12,6 +12,13 @@ import type {
 import type { MachineInfo } from '@quorate/runtime';
 import type { RepairStatus } from './membership/repair-handler.ts';
 
+/** A timer that the leader tries again and again. */
+export interface FailingTimer {
+  /** The type of its mutation. */
+  readonly type: string;
+  readonly problem: string;
+}
+
 /** The lifecycle state of a member. */
 export type ReplicaState = 'created' | 'starting' | 'running' | 'stopping' | 'stopped' | 'failed';
 
@@ -81,6 +88,8 @@ export interface ReplicaStatus {
   };
   /** Why a version of a plain state is not activated: `upgrade` has failed on a copy at `member`. The leader knows of every member. */
   readonly failedUpgrade?: { readonly version: number; readonly member: string; readonly problem: string };
+  /** The timers of a plain state that have thrown or stay due. Only the leader knows of them. Absent if there are none. */
+  readonly failingTimers?: readonly FailingTimer[];
   /** The features that need every member, with the names of the members that are not known to support them. Absent if there are none. */
   readonly pendingFeatures?: readonly { readonly feature: string; readonly waitsFor: readonly string[] }[];
   /** The members whose state was found to differ from this member's, or with `compareStatesEvery` from the majority's. */

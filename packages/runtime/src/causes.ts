@@ -1,4 +1,5 @@
 import { textOf } from './advice/split-code.ts';
+import { isError } from './validation/any-realm.ts';
 import type { ConsensusError } from '@quorate/interface';
 
 /** The name, the message and the JSON fields of an exception. */
@@ -8,20 +9,32 @@ export type Thrown = Readonly<Record<string, unknown>>;
 const marker = '\ncause: ';
 const maxCauseLength = 16_384;
 
-/**
- * Copies what JSON can hold of an exception. That includes properties that are not enumerable, such as the `issues` of zod. A field is left
- * out if the JSON of the copy would exceed `maxLength`.
- */
+/** The `code` of the exception with which a schema refuses a call. */
+export const invalidInputCode = 'E_INVALID_INPUT';
+
+/** The properties of errors that are public, although they may not be enumerable. Other such properties are a library's own business. */
+const publicKeys = ['name', 'message', 'code', 'issues', 'cause', 'errors'];
+
+function keysOf(error: object): readonly string[] {
+  return [...new Set([...publicKeys, ...Object.keys(error)])].filter((key) => key !== 'stack' && key !== '__proto__');
+}
+
+/** JSON would show an error, a map or a set as `{}`. A cycle of errors overflows the stack, which costs only its own field. */
+function asData(_: string, value: unknown): unknown {
+  if (typeof value === 'bigint') return String(value);
+  if (isError(value)) return Object.fromEntries(keysOf(value).map((key) => [key, Reflect.get(value, key)]));
+  return value instanceof Map || value instanceof Set ? [...value] : value;
+}
+
+/** Copies the public fields of an exception as JSON values. A field is left out if the JSON of the copy would exceed `maxLength`. */
 export function fieldsOf(error: unknown, maxLength: number = maxCauseLength): Thrown {
   const source = typeof error === 'object' && error !== null ? error : { message: String(error) };
   const fields: Record<string, unknown> = {};
   let room = maxLength - 1;
-  for (const key of new Set(['name', 'message', 'code', ...Object.getOwnPropertyNames(source)])) {
-    if (key === 'stack' || key === '__proto__') continue;
+  for (const key of keysOf(source)) {
     try {
-      const json = JSON.stringify(Reflect.get(source, key), (_, value: unknown) =>
-        typeof value === 'bigint' ? String(value) : value,
-      );
+      const json = JSON.stringify(Reflect.get(source, key), asData) as string | undefined;
+      if (json === undefined) continue;
       const length = JSON.stringify(key).length + json.length + 2;
       if (length > room) continue;
       fields[key] = JSON.parse(json);
@@ -35,7 +48,9 @@ export function fieldsOf(error: unknown, maxLength: number = maxCauseLength): Th
 
 /** Gives an error the copy of an exception as its `cause`, if there is such a copy. */
 export function withCause(error: ConsensusError, thrown: Thrown | undefined): ConsensusError {
-  return thrown === undefined ? error : Object.assign(error, { cause: Object.assign(new Error(textOf(error)), thrown) });
+  if (thrown === undefined) return error;
+  const issues = thrown['code'] === invalidInputCode ? thrown['issues'] : undefined;
+  return Object.assign(error, { cause: Object.assign(new Error(textOf(error)), thrown) }, Array.isArray(issues) && { issues });
 }
 
 /**

@@ -3,7 +3,7 @@ export { advised, factOf, withAdvice } from './advice/advised.ts';
 export { type Advice, adviceFor, type Audience, nodesKeepProtocol } from './advice/member-advice.ts';
 export { splitCode, textOf } from './advice/split-code.ts';
 export { Alarm } from './alarm.ts';
-export { causeLine, fieldsOf, receivedError, type Thrown, withCause } from './causes.ts';
+export { causeLine, fieldsOf, invalidInputCode, receivedError, type Thrown, withCause } from './causes.ts';
 export { reportedMethods } from './messages/reported-methods.ts';
 export { fragmentsBit, pacedClientVersion } from './pacing/format.ts';
 export { PacedTransport } from './pacing/paced-transport.ts';
@@ -25,5 +25,6 @@ export {
 } from './validation/arguments.ts';
 export { checkCommandId, isCommandId, maxIdBytes } from './validation/command-id.ts';
 export { callOptionNames, checkListenerOptionNames, executeOptionNames, readOptionNames } from './validation/option-names.ts';
+export type { WithDefaults } from './validation/with-defaults.ts';
 export { isRecord } from './validation/record.ts';
 export { hasFixedLeader, hasQuorum, majority, quorumSize } from './voters-needed.ts';

@@ -29,7 +29,7 @@ import { decodeIncarnations, encodeIncarnations } from './identity/incarnations-
 import { inOrder } from './io/loop.ts';
 import { decodeGenesis, encodeGenesis, readMember, writeGenesis, writeMark } from './identity/member-record.ts';
 import { resolveFileStorageOptions } from './options.ts';
-import type { FileStorageOptions, GivenOptions } from './options.ts';
+import type { FileStorageOptions, GivenFileOptions } from './options.ts';
 import { makeDataDirectory } from './identity/make-directory.ts';
 import { DeletedFiles } from './presence/deleted-files.ts';
 import { guardedDisk } from './presence/guarded-disk.ts';
@@ -53,7 +53,7 @@ import type { Done } from './io/whole-file.ts';
  * const storage = fileStorage({ directory: './n1.quorate' });
  * ```
  */
-export function fileStorage(options: GivenOptions): Storage {
+export function fileStorage(options: GivenFileOptions): Storage {
   return new FileStorage(resolveFileStorageOptions(options));
 }
 

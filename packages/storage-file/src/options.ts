@@ -1,5 +1,5 @@
 import { resolveOptions } from '@quorate/interface';
-import type { Disk, Host, OptionTable } from '@quorate/interface';
+import type { GivenOptions, Disk, Host, OptionTable } from '@quorate/interface';
 import { platformDefaults } from './node/platform-defaults.ts';
 
 /** The options of {@link fileStorage} and {@link fileSharedStorage}. */
@@ -37,7 +37,7 @@ export interface FileStorageOptions {
 }
 
 /** The options as a caller passes them. */
-export type GivenOptions = Omit<FileStorageOptions, 'disk' | 'host'> & {
+export type GivenFileOptions = GivenOptions<Omit<FileStorageOptions, 'disk' | 'host'>> & {
   readonly disk?: Disk | undefined;
   readonly host?: FileStorageOptions['host'] | undefined;
 };
@@ -49,10 +49,10 @@ export const defaultFileStorageOptions: { readonly group: number; readonly segme
 };
 
 /** Fills in the defaults, and throws a `RangeError` (`E_USAGE`) that names every problem. */
-export function resolveFileStorageOptions(options: GivenOptions, of = 'fileStorage'): Required<FileStorageOptions> {
+export function resolveFileStorageOptions(options: GivenFileOptions, of = 'fileStorage'): Required<FileStorageOptions> {
   const resolved = resolveOptions<Required<FileStorageOptions>>(
     { ...table, of, defaults: { ...table.defaults, ...platformDefaults(options) } },
-    options as FileStorageOptions,
+    options,
   );
   return { ...resolved, directory: resolved.disk.absolutePath?.(resolved.directory) ?? resolved.directory };
 }

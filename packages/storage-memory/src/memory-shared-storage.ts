@@ -1,5 +1,5 @@
 import { checkChunk, invariant } from '@quorate/interface';
-import type { Failure, Journal, MemberId, ReplicaStorage, SharedStorage, StoredReplica } from '@quorate/interface';
+import type { GivenOptions, Failure, Journal, MemberId, ReplicaStorage, SharedStorage, StoredReplica } from '@quorate/interface';
 import { emptyReplicaContent } from './memory-medium.ts';
 import type { MemoryContent, SharedContent } from './memory-medium.ts';
 import { DirectoryJournal, ReplicaJournal, SharedWriter } from './memory-shared-journal.ts';
@@ -12,7 +12,7 @@ import type { MemoryStorageOptions } from './memory-storage.ts';
  * Create a new storage for each simulated start. Throws `RangeError` (`E_USAGE`) on invalid options. `open` fails with
  * `E_DATA_KIND` if a plain member has used the medium.
  */
-export function memorySharedStorage(options: Partial<MemoryStorageOptions> = {}): SharedStorage {
+export function memorySharedStorage(options: GivenOptions<Partial<MemoryStorageOptions>> = {}): SharedStorage {
   return new MemorySharedStorage(resolveMemoryOptions('memorySharedStorage', options));
 }
 

@@ -1,5 +1,6 @@
 import { describeMachine, failure, invariant, isSameMachine, resolveOptions, withoutPeers } from '@quorate/interface';
 import type {
+  GivenOptions,
   Config,
   ExpectedIdentity,
   Failure,
@@ -48,7 +49,7 @@ export const defaultMemoryStorageOptions: { readonly sync: MemorySync } = { sync
  * const member = await openMember({ name, members, state, storage: memoryStorage() });
  * ```
  */
-export function memoryStorage(options: Partial<MemoryStorageOptions> = {}): Storage {
+export function memoryStorage(options: GivenOptions<Partial<MemoryStorageOptions>> = {}): Storage {
   return new MemoryStorage(resolveMemoryOptions('memoryStorage', options));
 }
 
@@ -56,7 +57,7 @@ export function memoryStorage(options: Partial<MemoryStorageOptions> = {}): Stor
 export type ResolvedMemoryOptions = Required<MemoryStorageOptions> & { readonly isVolatile: boolean };
 
 /** Checks the options of the function named `of`, and fills in the defaults. */
-export function resolveMemoryOptions(of: string, options: Partial<MemoryStorageOptions>): ResolvedMemoryOptions {
+export function resolveMemoryOptions(of: string, options: GivenOptions<Partial<MemoryStorageOptions>>): ResolvedMemoryOptions {
   const medium = memoryMedium();
   const defaults = { ...defaultMemoryStorageOptions, medium, host: noHost };
   const resolved = resolveOptions<Required<MemoryStorageOptions>>({ ...table, of, defaults }, options);

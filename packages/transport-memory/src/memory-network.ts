@@ -1,5 +1,5 @@
 import { checkOptionNames, invariant, resolveOptions } from '@quorate/interface';
-import type { Host, LinkId, OptionTable, Transport } from '@quorate/interface';
+import type { GivenOptions, Host, LinkId, OptionTable, Transport } from '@quorate/interface';
 import { Endpoint } from './endpoint.ts';
 import type { MemoryLink } from './memory-link.ts';
 
@@ -40,7 +40,7 @@ export interface MemoryNetwork {
  * network.cut('memory://1', 'memory://2');
  * ```
  */
-export function memoryNetwork(options: MemoryNetworkOptions): MemoryNetwork {
+export function memoryNetwork(options: GivenOptions<MemoryNetworkOptions>): MemoryNetwork {
   return new Network(resolveOptions(table, options));
 }
 

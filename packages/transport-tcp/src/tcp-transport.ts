@@ -1,4 +1,5 @@
 import { ConsensusError } from '@quorate/interface';
+import type { GivenOptions } from '@quorate/interface';
 import { linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
 import type { Network } from './network.ts';
 import { nodeNetwork } from './node-network.ts';
@@ -26,7 +27,7 @@ export type TcpTransport = LinkTransport;
  * const transport = tcpTransport({ listen: ['tcp://127.0.0.1:2380'] });
  * ```
  */
-export function tcpTransport(options: Partial<TcpOptions> = {}): TcpTransport {
+export function tcpTransport(options: GivenOptions<Partial<TcpOptions>> = {}): TcpTransport {
   const tls = options?.tls ?? undefined;
   const resolved = resolveLinkOptions(typeof options === 'object' ? withoutTls({ ...options }) : options, binding);
   if (tls === undefined) return tcpTransportOn(nodeNetwork(undefined, resolved.crc32), resolved);
@@ -39,12 +40,16 @@ export function tcpTransport(options: Partial<TcpOptions> = {}): TcpTransport {
 
 const binding = { name: 'tcpTransport', maxFrameBytes: 1_073_741_824 };
 
-function withoutTls({ tls: _tls, ...options }: Partial<TcpOptions>): Partial<LinkOptions> {
+function withoutTls({ tls: _tls, ...options }: GivenOptions<Partial<TcpOptions>>): GivenOptions<Partial<LinkOptions>> {
   return options;
 }
 
 /** Creates the transport over any {@link Network}. */
-export function tcpTransportOn(network: Network, given: Partial<LinkOptions>, certificates?: Certificates): TcpTransport {
+export function tcpTransportOn(
+  network: Network,
+  given: GivenOptions<Partial<LinkOptions>>,
+  certificates?: Certificates,
+): TcpTransport {
   const options = resolveLinkOptions(given, binding);
   return Object.assign(linkTransport(tcpBinding(network, options), options), {
     exposure: {

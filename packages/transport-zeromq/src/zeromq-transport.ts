@@ -1,3 +1,4 @@
+import type { GivenOptions } from '@quorate/interface';
 import { linkTransport, resolveLinkOptions, type LinkOptions, type LinkTransport } from '@quorate/links';
 import { maxMessageBytes } from './message-filler.ts';
 import type { Network } from './network.ts';
@@ -38,7 +39,7 @@ export type ZeromqTransport = LinkTransport;
  * const transport = zeromqTransport({ listen: ['tcp://127.0.0.1:2380'] });
  * ```
  */
-export function zeromqTransport(options: Partial<ZeromqOptions> = {}): ZeromqTransport {
+export function zeromqTransport(options: GivenOptions<Partial<ZeromqOptions>> = {}): ZeromqTransport {
   if (options?.allowWorker !== true) warnInWorker();
   const curve = options?.curve ?? undefined;
   const keys = curve === undefined ? undefined : new CurveKeys(curve);
@@ -50,14 +51,18 @@ export function zeromqTransport(options: Partial<ZeromqOptions> = {}): ZeromqTra
   );
 }
 
-function linkOptionsOf({ curve: _curve, allowWorker: _allowWorker, ...options }: Partial<ZeromqOptions>): Partial<LinkOptions> {
+function linkOptionsOf({
+  curve: _curve,
+  allowWorker: _allowWorker,
+  ...options
+}: GivenOptions<Partial<ZeromqOptions>>): GivenOptions<Partial<LinkOptions>> {
   return options;
 }
 
 /** Creates the transport over any {@link Network}, which may depend on the options. */
 export function zeromqTransportOn(
   networkFor: (options: ZeromqOptions) => Network,
-  given: Partial<LinkOptions>,
+  given: GivenOptions<Partial<LinkOptions>>,
   isAuthenticated = false,
 ): ZeromqTransport {
   // Positions are compared modulo 2^32, so a message must stay below 2^31 bytes. With this limit, even three frames of the

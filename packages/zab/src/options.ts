@@ -1,5 +1,5 @@
 import { coreTime, heartbeatProblems, leaseProblems, leaseRule, resolveOptions } from '@quorate/interface';
-import type { LeaseOptions, OptionTable } from '@quorate/interface';
+import type { GivenOptions, LeaseOptions, OptionTable } from '@quorate/interface';
 
 /** The tuning options of ZAB. Times are milliseconds; the defaults suit a LAN. */
 export interface ZabOptions {
@@ -45,7 +45,7 @@ export const defaultZabOptions: ZabOptions = Object.freeze({
 });
 
 /** Fills in the defaults and validates the options. Throws one `RangeError` (`E_USAGE`) that lists all problems. */
-export function resolveZabOptions(given: Partial<ZabOptions>): ZabOptions {
+export function resolveZabOptions(given: GivenOptions<Partial<ZabOptions>>): ZabOptions {
   const electionTimeoutMs = given.electionTimeoutMs ?? defaultZabOptions.electionTimeoutMs;
   const finalizeWaitMs = given.finalizeWaitMs ?? electionTimeoutMs / 5;
   const notificationCapMs = Math.max(electionTimeoutMs, finalizeWaitMs);

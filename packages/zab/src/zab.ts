@@ -51,7 +51,17 @@
 //   leader that itself says it has a quorum. Both help under partial partitions, and safety depends on neither.
 
 import { invariant } from '@quorate/interface';
-import type { Core, CoreInput, CoreKind, CoreSetup, CoreStatus, Effects, LinkId, MemberId } from '@quorate/interface';
+import type {
+  GivenOptions,
+  Core,
+  CoreInput,
+  CoreKind,
+  CoreSetup,
+  CoreStatus,
+  Effects,
+  LinkId,
+  MemberId,
+} from '@quorate/interface';
 import {
   cachedRun,
   configAt,
@@ -118,7 +128,7 @@ import { encodeEpochStarts, encodeHardState } from './zxid.ts';
  * const core = zab({ electionTimeoutMs: 500, heartbeatMs: 50 });
  * ```
  */
-export function zab(options: Partial<ZabOptions> = {}): CoreKind<ZabMessage> {
+export function zab(options: GivenOptions<Partial<ZabOptions>> = {}): CoreKind<ZabMessage> {
   const resolved = resolveZabOptions(options);
   return {
     protocol: 'zab',

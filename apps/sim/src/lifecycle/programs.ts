@@ -38,7 +38,7 @@ export interface Launch {
   readonly engine: EngineMachine | undefined;
   /** True for a state of plain data, and false for a state machine. */
   readonly isPlain: boolean;
-  readonly call: Required<Pick<CallOptions, 'timeoutMs'>>;
+  readonly call: { readonly timeoutMs: number };
 }
 
 export const memberLists: readonly string[] = ['list'];

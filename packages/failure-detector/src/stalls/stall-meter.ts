@@ -1,4 +1,5 @@
 import { resolveOptions } from '@quorate/interface';
+import type { GivenOptions } from '@quorate/interface';
 import { timeRange } from '../option-ranges.ts';
 
 /** The options of {@link stallMeter}. */
@@ -37,7 +38,7 @@ export interface StallMeter {
  * Creates a meter that detects stalls of this process. While a process is suspended, collecting garbage or blocked in a long
  * loop, it reads no heartbeats, and must not suspect its peers for that. Throws `RangeError` (`E_USAGE`) on invalid options.
  */
-export function stallMeter(given: Partial<StallMeterOptions> = {}): StallMeter {
+export function stallMeter(given: GivenOptions<Partial<StallMeterOptions>> = {}): StallMeter {
   const rules = { tickMs: timeRange, toleranceMs: timeRange };
   const options = resolveOptions<StallMeterOptions>({ of: 'stallMeter', defaults: defaultStallMeterOptions, rules }, given);
   const limitMs = options.tickMs + options.toleranceMs;

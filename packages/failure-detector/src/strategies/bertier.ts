@@ -1,5 +1,5 @@
 import { resolveOptions } from '@quorate/interface';
-import type { DetectorStrategy, OptionTable } from '@quorate/interface';
+import type { GivenOptions, DetectorStrategy, OptionTable } from '@quorate/interface';
 import { ArrivalEstimate } from './arrival-estimate.ts';
 import { createDetector } from '../detector/detector.ts';
 import type { Estimator } from '../detector/estimator.ts';
@@ -50,7 +50,7 @@ export const defaultBertierOptions: BertierOptions = Object.freeze({
  * `suspicion` is the elapsed fraction of the allowed silence, and the threshold is 1. The strategy's name is `bertier β/φ/γ`.
  * Throws `RangeError` (`E_USAGE`) on invalid options.
  */
-export function bertier(given: Partial<BertierOptions> = {}): DetectorStrategy {
+export function bertier(given: GivenOptions<Partial<BertierOptions>> = {}): DetectorStrategy {
   const options = resolveOptions(table, given);
   const strategy = { threshold: 1, firstTimeoutMs: options.firstTimeoutMs, estimator: () => estimatorOf(options) };
   return {

@@ -1,5 +1,5 @@
 import { resolveOptions } from '@quorate/interface';
-import type { DetectorStrategy } from '@quorate/interface';
+import type { GivenOptions, DetectorStrategy } from '@quorate/interface';
 import { ArrivalEstimate } from './arrival-estimate.ts';
 import { createDetector } from '../detector/detector.ts';
 import type { Estimator } from '../detector/estimator.ts';
@@ -38,7 +38,7 @@ export const defaultChenOptions: ChenOptions = Object.freeze({
  * trust. `suspicion` is the elapsed fraction of the allowed silence, and the threshold is 1. Throws `RangeError` (`E_USAGE`) on
  * invalid options.
  */
-export function chen(given: Partial<ChenOptions> = {}): DetectorStrategy {
+export function chen(given: GivenOptions<Partial<ChenOptions>> = {}): DetectorStrategy {
   const rules = { intervalMs: timeRange, marginMs: timeRange, window: windowRange, firstTimeoutMs: timeRange };
   const options = resolveOptions<ChenOptions>({ of: 'chen', defaults: defaultChenOptions, rules }, given);
   const { intervalMs, marginMs, window, firstTimeoutMs } = options;

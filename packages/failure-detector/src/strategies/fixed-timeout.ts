@@ -1,5 +1,5 @@
 import { resolveOptions } from '@quorate/interface';
-import type { DetectorStrategy } from '@quorate/interface';
+import type { GivenOptions, DetectorStrategy } from '@quorate/interface';
 import { createDetector } from '../detector/detector.ts';
 import type { Estimator } from '../detector/estimator.ts';
 import { timeRange } from '../option-ranges.ts';
@@ -29,7 +29,7 @@ export const defaultFixedTimeoutOptions: FixedTimeoutOptions = Object.freeze({ t
  * detector.expired(1400); // ['n2']
  * ```
  */
-export function fixedTimeout(given: Partial<FixedTimeoutOptions> = {}): DetectorStrategy {
+export function fixedTimeout(given: GivenOptions<Partial<FixedTimeoutOptions>> = {}): DetectorStrategy {
   const options = resolveOptions<FixedTimeoutOptions>(
     { of: 'fixedTimeout', defaults: defaultFixedTimeoutOptions, rules: { timeoutMs: timeRange } },
     given,

@@ -1,5 +1,5 @@
 import { resolveOptions } from '@quorate/interface';
-import type { DetectorStrategy, OptionTable } from '@quorate/interface';
+import type { GivenOptions, DetectorStrategy, OptionTable } from '@quorate/interface';
 import { createDetector } from '../detector/detector.ts';
 import type { Estimator } from '../detector/estimator.ts';
 import { exponential, logarithm } from '../logarithm.ts';
@@ -52,7 +52,7 @@ export const defaultPhiAccrualOptions: PhiAccrualOptions = Object.freeze({
  * Creates the φ accrual strategy (Hayashibara). φ is −log10 of the probability that a live peer stays silent this long, estimated
  * from the intervals between its heartbeats. `suspicion` returns φ. Throws `RangeError` (`E_USAGE`) on invalid options.
  */
-export function phiAccrual(given: Partial<PhiAccrualOptions> = {}): DetectorStrategy {
+export function phiAccrual(given: GivenOptions<Partial<PhiAccrualOptions>> = {}): DetectorStrategy {
   const options = resolveOptions(table, given);
   const { threshold, distribution, firstTimeoutMs } = options;
   const model = distribution === 'normal' ? normal(threshold) : memoryless(threshold);

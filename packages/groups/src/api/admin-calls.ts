@@ -18,7 +18,7 @@ export interface CreateGroupOptions<Key extends string = string> extends CallOpt
   /** The key of the group's state machine in the option `machines`. */
   readonly machine: Key;
   /** Where the group's replicas should be. Default: `{}`. */
-  readonly placement?: Placement;
+  readonly placement?: Placement | undefined;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { ReplicaStatus } from '@quorate/replica';
+import type { FailingTimer, ReplicaStatus } from '@quorate/replica';
 import type { NodeContext } from '../node/node-context.ts';
 
 type PendingFeature = NonNullable<ReplicaStatus['pendingFeatures']>[number];
@@ -9,6 +9,8 @@ export interface DeployStatus {
   readonly pendingUpgrade?: readonly { readonly group: string; readonly version: number; readonly versionInForce: number }[];
   /** The groups whose `upgrade` has failed on a copy at the node `member`. The node that leads a group knows of all its replicas. */
   readonly failedUpgrade?: readonly (NonNullable<ReplicaStatus['failedUpgrade']> & { readonly group: string })[];
+  /** The timers that have thrown or stay due, in the groups that this node leads. */
+  readonly failingTimers?: readonly (FailingTimer & { readonly group: string })[];
   /** The features that need every node, with the nodes that are not known to support them. `mutations` also names the waiting `groups`. */
   readonly pendingFeatures?: readonly (PendingFeature & { readonly groups?: readonly string[] })[];
 }
@@ -17,19 +19,21 @@ export interface DeployStatus {
 export function deployStatus({ replicas }: NodeContext, ofDirectory: readonly PendingFeature[] = []): DeployStatus {
   const all = [...replicas.all()].flatMap(({ state, replica, description }) => {
     if (state !== 'running' || replica === undefined) return [];
-    const { machine, failedUpgrade, pendingFeatures } = replica.status();
-    return { group: description.name, machine, failed: failedUpgrade, waitsFor: pendingFeatures?.[0]?.waitsFor ?? [] };
+    const { machine, failedUpgrade, failingTimers: timers = [], pendingFeatures } = replica.status();
+    return { group: description.name, machine, failed: failedUpgrade, timers, waitsFor: pendingFeatures?.[0]?.waitsFor ?? [] };
   });
   const pendingUpgrade = all.flatMap(({ group, machine: { version, versionInForce } }) =>
     version > versionInForce ? { group, version, versionInForce } : [],
   );
   const failedUpgrade = all.flatMap(({ group, failed }) => (failed === undefined ? [] : { group, ...failed }));
+  const failingTimers = all.flatMap(({ group, timers }) => timers.map((timer) => ({ group, ...timer })));
   const groups = all.flatMap(({ group, waitsFor }) => (waitsFor.length > 0 ? group : [])).toSorted();
   const waitsFor = [...new Set(all.flatMap((status) => status.waitsFor))].toSorted();
   const pendingFeatures = [...ofDirectory, ...(groups.length > 0 ? [{ feature: 'mutations', waitsFor, groups }] : [])];
   return {
     ...(pendingUpgrade.length > 0 && { pendingUpgrade }),
     ...(failedUpgrade.length > 0 && { failedUpgrade }),
+    ...(failingTimers.length > 0 && { failingTimers }),
     ...(pendingFeatures.length > 0 && { pendingFeatures }),
   };
 }

@@ -1,6 +1,6 @@
 import { argumentError, ConsensusError } from '@quorate/interface';
 import type { Consistency } from '@quorate/interface';
-import type { WatchOptions } from '@quorate/member';
+import type { Subscription, WatchOptions } from '@quorate/member';
 import { ClientChanges, encodeQuery } from '@quorate/member/internal';
 import type { TimeSlices } from '@quorate/member/internal';
 import { toPromise } from '@quorate/replica/internal';
@@ -25,7 +25,7 @@ export function watchGroup(
   { context: { host, router, directory }, name, machine, read, slices, isClosed }: WatchedGroup,
   query: unknown,
   options: WatchOptions<Consistency> | undefined,
-): AsyncIterableIterator<unknown> {
+): Subscription<unknown> {
   if (typeof (query as { readonly type?: unknown } | undefined)?.type !== 'string')
     throw argumentError(
       'a group watches only queries. Add a function to the "queries" of the state, and pass its name as { type }.',

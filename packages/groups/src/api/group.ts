@@ -37,7 +37,7 @@ export interface GroupReadOptions extends CallOptions {
    * A `linearizable` read sees every command that was acknowledged before it. A `local` one sees what one replica has applied, and needs no
    * quorum. Default: `linearizable`.
    */
-  readonly consistency?: Consistency;
+  readonly consistency?: Consistency | undefined;
 }
 
 interface GroupBase<TaskExecute> {
@@ -79,7 +79,7 @@ export interface StateGroup<State, Command, Reply> extends GroupBase<Execute<Com
 export type GroupOf<Kind> = Kind extends MachineFactory
   ? Group
   : Kind extends StateDefinition<infer State, infer Command, infer Reply, infer _Event>
-    ? StateGroup<State, Command, Reply> & QueryCalls<QueriesOf<Kind>, GroupReadOptions, Consistency>
+    ? StateGroup<State, Command, Reply> & QueryCalls<QueriesOf<Kind>, null, GroupReadOptions, Consistency>
     : never;
 
 /** Which group a handle calls. */

@@ -1,5 +1,6 @@
 import { ConsensusError, coreTime, resolveOptions } from '@quorate/interface';
-import type { OptionRules, SharedStorage } from '@quorate/interface';
+import type { GivenOptions, OptionRules, SharedStorage } from '@quorate/interface';
+import type { WithDefaults } from '@quorate/runtime/internal';
 import type { MemberOptions, StateDefinition } from '@quorate/member';
 import {
   defaultHealAfterMs,
@@ -58,28 +59,28 @@ export interface NodeOptions<Kinds extends Machines, M = never> extends Pick<
   /** Where the node keeps the data of all its groups, such as `fileSharedStorage(…)`. */
   readonly storage: SharedStorage;
   /** The region that the node runs in. Default `default`. */
-  readonly region?: string;
+  readonly region?: string | undefined;
   /** Its zone within the region. Default `default`. */
-  readonly zone?: string;
+  readonly zone?: string | undefined;
   /** Its machine within the zone, which tells the placer which nodes fail together. Default: the node's name. */
-  readonly machine?: string;
+  readonly machine?: string | undefined;
   /**
    * The election timeout that `core` was given, from which the node derives how long another may be silent. Set it only if you change that of
    * `zab()`, which does not tell its own. Default: that of `core`, or else 1 000.
    */
-  readonly electionTimeoutMs?: number;
+  readonly electionTimeoutMs?: number | undefined;
   /** How many milliseconds a node must be down before its replicas are replaced. Default 300 000. */
-  readonly healAfterMs?: number;
+  readonly healAfterMs?: number | undefined;
   /** Bounds on the memory and the work of the whole node. */
-  readonly limits?: Partial<NodeLimits>;
+  readonly limits?: GivenOptions<Partial<NodeLimits>> | undefined;
   /** Receives role changes, snapshots and log lines of the node and of its replicas. Default: errors become process warnings. */
-  readonly onEvent?: (event: NodeEvent) => void;
+  readonly onEvent?: ((event: NodeEvent) => void) | undefined;
 }
 
 /** The options of a node, with their defaults filled in. */
 export type ResolvedNodeOptions = Omit<NodeOptions<Machines>, keyof MemberDefaults | 'limits'> &
   Omit<MemberDefaults, 'compareStatesEvery'> &
-  Required<Pick<NodeOptions<Machines>, 'region' | 'zone' | 'healAfterMs'>> & { readonly limits: NodeLimits };
+  WithDefaults<Pick<NodeOptions<Machines>, 'region' | 'zone' | 'healAfterMs'>> & { readonly limits: NodeLimits };
 
 const label = {
   words: 'a name of 1 to 255 characters',

@@ -16,7 +16,7 @@ import type { CreateGroupOptions } from './admin-calls.ts';
 /** The options of `reviveGroup`. */
 export interface ReviveOptions extends CallOptions {
   /** The name of the node whose replica the group continues from. Default: the survivor with the most advanced log. */
-  readonly from?: string;
+  readonly from?: string | undefined;
 }
 
 /** The options of a backup of one group. */
@@ -25,11 +25,11 @@ export interface GroupBackupOptions {
    * `linearizable` (default): the backup has every command that was acknowledged before the call, which needs a quorum of the group.
    * `local`: it has what one replica has applied; use it after the loss of a majority.
    */
-  readonly consistency?: Consistency;
+  readonly consistency?: Consistency | undefined;
   /** The name of the node whose replica is read. Default: this node's if it has a voter, and for `local` the one that has applied the most. */
-  readonly from?: string;
+  readonly from?: string | undefined;
   /** How long to wait for the group, in milliseconds. It does not limit the transfer itself. Default 30 000. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** The call that repairs a group. `@quorate/server` adds backups. */

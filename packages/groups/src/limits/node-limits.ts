@@ -81,7 +81,7 @@ export function withinMemory(limits: NodeLimits, stateBytes: number = Infinity):
 const count = { wholeFrom: 1 };
 
 /** Returns the rules for the option `limits` of a node, with the defaults that fit the given limits. */
-export function nodeLimitRules(given: Partial<NodeLimits> | undefined): OptionRules<NodeLimits> {
+export function nodeLimitRules(given: { readonly commandBytes?: number | undefined } | undefined): OptionRules<NodeLimits> {
   const asked = given?.commandBytes;
   const commandBytes = Number.isInteger(asked) ? Math.min(Math.max(asked ?? 0, 2 * mib), maxCommandBytes) : 2 * mib;
   return {

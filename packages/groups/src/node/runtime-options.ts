@@ -45,7 +45,7 @@ export interface NodeRuntimeOptions extends Protocol {
   /** Set by a service, whose users do not call `openNode`. */
   readonly terms?: NodeTerms | undefined;
   /** Makes the protocol of the groups from that of the directory. Default: `quiescing`. */
-  readonly wrapCore?: (core: CoreKind<unknown>, codec: MessageCodec<unknown>) => Protocol;
+  readonly wrapCore?: ((core: CoreKind<unknown>, codec: MessageCodec<unknown>) => Protocol) | undefined;
   /** Creates the replicas of the groups. The simulator records what they do through it. Default: `createReplica`. */
-  readonly createReplica?: (options: ReplicaOptions<unknown>, description: ReplicaDescription) => Replica;
+  readonly createReplica?: ((options: ReplicaOptions<unknown>, description: ReplicaDescription) => Replica) | undefined;
 }

@@ -1,5 +1,10 @@
 import { describeUnknown } from './option-names.ts';
 
+/** Options as a caller gives them. An optional one may be `undefined`, which selects its default too. */
+export type GivenOptions<Options> = {
+  [Name in keyof Options]: Options[Name] | (object extends Pick<Options, Name> ? undefined : never);
+};
+
 /**
  * The allowed values of one option: a number in a range, an integer in a range (`wholeFrom`), one of a list, a type, an object
  * with methods, nested options, or a custom test.
@@ -59,7 +64,10 @@ export interface OptionTable<T extends object> extends OptionRules<T> {
  * resolveOptions(table, {}); // { retries: 3 }
  * ```
  */
-export function resolveOptions<T extends object>(table: OptionTable<T>, given: Partial<T> | undefined): T {
+export function resolveOptions<T extends object>(
+  table: OptionTable<T>,
+  given: Partial<T> | GivenOptions<Partial<T>> | undefined,
+): T {
   const problems: string[] = [];
   const options = withDefaults(table, given ?? {}, '', problems);
   if (problems.length > 0) {

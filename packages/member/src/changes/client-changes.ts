@@ -1,14 +1,17 @@
 import type { Client, ReadOptions } from '@quorate/client';
-import { ConsensusError, crc32, decodeText } from '@quorate/interface';
+import { ConsensusError, crc32, decodeText, encodeText } from '@quorate/interface';
 import type { ReadLevel } from '@quorate/interface';
 import { TransferSize } from '@quorate/runtime/internal';
 import { decodeResult } from '../queries/query-messages.ts';
 import type { WatchOptions } from '../queries/query-types.ts';
 import { wholeState } from '../state/plain-machine.ts';
-import { changeStream, gapError } from './change-stream.ts';
-import type { LoggedEvent, StopSignalOptions } from './change-stream.ts';
+import { changeStream } from './change-stream.ts';
+import type { EventOptions, Followed, LoggedEvent, Pull, SubscribeOptions, Subscription } from './change-stream.ts';
+import { Freshness } from './freshness.ts';
 import { decodePollReply, encodePoll, pageBytes } from './poll-messages.ts';
 import type { Poll, PollReply } from './poll-messages.ts';
+import { gapError, parsePosition, positionAt, positionIn, takenOf } from './positions.ts';
+import type { Position } from './positions.ts';
 import type { TimeSlices } from './time-slices.ts';
 import { Condition, sleep } from './waiting.ts';
 import type { Clock } from './waiting.ts';
@@ -50,6 +53,8 @@ interface SharedWait {
   outcome?: Fetched | { readonly error: unknown };
 }
 
+type Stoppable = ReadOptions & { readonly signal: AbortSignal };
+
 /** The timeout of each attempt during an outage. The client retries within it, and the attempts never end. */
 const attemptMs = 30_000;
 const retryMs = 100;
@@ -65,6 +70,7 @@ export class ClientChanges {
   /** A member answers within half the stall timeout, so that the client can tell an idle member from a hung one. */
   readonly #waitMs: number;
   readonly #waits = new Map<string, SharedWait>();
+  readonly #probes = new Map<string, Freshness>();
 
   constructor(client: Pick<Client, 'read'>, parts: ClientParts) {
     this.#client = client;
@@ -73,35 +79,99 @@ export class ClientChanges {
     this.#waitMs = Math.ceil(Math.min(parts.stallMs, attemptMs) / 2);
   }
 
-  events(options: StopSignalOptions | undefined): AsyncIterableIterator<LoggedEvent<object>> {
-    return changeStream(options, (signal) => {
-      const waitMs = this.#waitMs;
-      // The barrier makes sure that the events of this client's later commands are included.
-      const first = this.#client.read(encodePoll({ for: 'position', waitMs }), { signal, barrier: true }).then(replyOf);
-      // The consumer gets a failure from its first `next`.
-      first.catch(() => undefined);
-      let after: number | undefined;
-      const size = new TransferSize(pageBytes);
-      let page: Iterator<LoggedEvent<object>, undefined> = [].values();
+  events(options: EventOptions | undefined): Subscription<LoggedEvent<object>> {
+    const after = parsePosition(options?.after);
+    const begin = (signal: AbortSignal): Pull<LoggedEvent<object>> => {
+      const first = this.#begin({ for: 'position', waitMs: this.#waitMs }, signal);
+      let pull: Pull<LoggedEvent<object>> | undefined;
       return () =>
         this.#untilClosed(async () => {
-          after ??= (await first).index ?? 0;
-          for (;;) {
-            const { value } = page.next();
-            if (value !== undefined) return { value };
-            const askedMs = this.clock.monotonicMs();
-            const reply = await this.#poll({ for: 'events', after, waitMs, bytes: size.bytes }, { signal });
-            size.measure(reply.isFull === true ? size.bytes : 0, this.clock.monotonicMs() - askedMs);
-            if (reply.isGap === true) throw gapError(after);
-            after = reply.index ?? after;
-            page = (reply.batches ?? []).flatMap(([index, events]) => events.map((event) => ({ index, event }))).values();
-          }
+          const { log, index = 0 } = await first;
+          if (after !== undefined && after.log !== log) throw gapError(after.index);
+          return (pull ??= this.#eventsAfter(after ?? { log: log ?? '', index, taken: 0 }, signal))();
+        });
+    };
+    return changeStream(options, this.#freshnessOf(wholeState), begin, 'after');
+  }
+
+  /** Implements `follow`. `select` makes the value from the answer to `request`. */
+  follow<Value>(
+    request: Uint8Array,
+    select: (answer: Uint8Array) => Value,
+    options: SubscribeOptions | undefined,
+  ): Subscription<Followed<Value, object>> {
+    return changeStream<Followed<Value, object>>(options, this.#freshnessOf(wholeState), (signal) => {
+      const first = this.#begin({ ...this.#pollFor(request, 0), withAnswer: true }, signal);
+      let pull: Pull<LoggedEvent<object>> | undefined;
+      return () =>
+        this.#untilClosed<{ readonly value: Followed<Value, object> } | undefined>(async () => {
+          if (pull !== undefined) return pull();
+          const { log = '', index = 0, answer } = await first;
+          if (answer === undefined) throw lacking('follow');
+          pull = this.#eventsAfter({ log, index, taken: 0 }, signal);
+          const value = await this.#parts.slices.run(() => select(encodeText(answer)));
+          return { value: { value, position: positionAt(log, index) } };
         });
     });
   }
 
+  /** Sends the first request of an iteration. Its barrier makes sure that the events of this client's later commands are included. */
+  #begin(poll: Poll, signal: AbortSignal): Promise<PollReply> {
+    const first = this.#client.read(encodePoll(poll), { signal, barrier: true }).then(replyOf);
+    // The consumer gets a failure from its first `next`.
+    first.catch(() => undefined);
+    return first;
+  }
+
+  #eventsAfter(start: Position, signal: AbortSignal): Pull<LoggedEvent<object>> {
+    let { log, index: after } = start;
+    const size = new TransferSize(pageBytes);
+    let page: Iterator<LoggedEvent<object>, undefined> = [].values();
+    const itemsOf = ([index, events]: readonly [number, readonly object[]]): LoggedEvent<object>[] =>
+      events
+        .map((event, i) => ({ index, event, position: positionIn(log, index, i + 1, events.length) }))
+        .slice(takenOf(start, index));
+    return async () => {
+      for (;;) {
+        const { value } = page.next();
+        if (value !== undefined) return { value };
+        const askedMs = this.clock.monotonicMs();
+        const reply = await this.#poll({ for: 'events', after, waitMs: this.#waitMs, bytes: size.bytes }, { signal });
+        size.measure(reply.isFull === true ? size.bytes : 0, this.clock.monotonicMs() - askedMs);
+        if (reply.isGap === true) throw gapError(after);
+        [log, after] = [reply.log ?? log, reply.index ?? after];
+        page = (reply.batches ?? []).flatMap(itemsOf).values();
+      }
+    };
+  }
+
+  /** The probe is the watched query, because a `clientGuard` may allow nothing else. Identical subscriptions share it. */
+  #freshnessOf(request: Uint8Array): Pick<Freshness, 'listen'> {
+    const { clock, isClosed } = this.#parts;
+    const asked = request === wholeState ? encodePoll({ for: 'position', waitMs: 2 * this.#waitMs }) : request;
+    const probe = (timeoutMs: number): Promise<unknown> => this.#client.read(asked, { timeoutMs });
+    return {
+      listen: (onStale, stop) => {
+        const key = decodeText(request) ?? '';
+        const freshness = this.#probes.get(key) ?? new Freshness({ clock, intervalMs: this.#waitMs, probe, isClosed });
+        this.#probes.set(key, freshness);
+        freshness.listen(onStale, stop);
+        stop.addEventListener('abort', () => {
+          if (freshness.isIdle) this.#probes.delete(key);
+        });
+      },
+    };
+  }
+
+  #pollFor(request: Uint8Array, hash: number): Extract<Poll, { readonly hash: number }> {
+    const waitMs = this.#waitMs;
+    return request === wholeState
+      ? { for: 'state', hash, waitMs }
+      : { for: 'query', hash, waitMs, query: decodeText(request) ?? '' };
+  }
+
   /** Implements `watch` for an encoded query. */
-  watchQuery(request: Uint8Array, options: WatchOptions | undefined): AsyncIterableIterator<unknown> {
+  watchQuery(request: Uint8Array, options: WatchOptions | undefined): Subscription<unknown> {
     const source = this.sourceOf(request, (bytes) => [decodeResult(bytes)]);
     return watchState((boxed) => (boxed as unknown[])[0], options, source);
   }
@@ -109,6 +179,7 @@ export class ClientChanges {
   sourceOf(request: Uint8Array, decode: Subject['decode']): StateSource {
     return {
       clock: this.clock,
+      freshness: this.#freshnessOf(request),
       run: (work) => this.#parts.slices.run(work),
       states: (signal, consistency) => this.#states({ request, decode, consistency }, signal),
     };
@@ -143,9 +214,7 @@ export class ClientChanges {
 
   #beginWait(subject: Subject, hash: number, key: string): SharedWait {
     const { request, consistency } = subject;
-    const waitMs = this.#waitMs;
-    const poll: Poll =
-      request === wholeState ? { for: 'state', hash, waitMs } : { for: 'query', hash, waitMs, query: decodeText(request) ?? '' };
+    const poll = this.#pollFor(request, hash);
     const wait: SharedWait = { watchers: 0, stop: new AbortController(), settled: new Condition() };
     const { signal } = wait.stop;
     const fetchChange = async (): Promise<Fetched> => {
@@ -167,11 +236,11 @@ export class ClientChanges {
     return wait;
   }
 
-  async #poll(poll: Poll, options: ReadOptions): Promise<PollReply> {
+  async #poll(poll: Poll, options: Stoppable): Promise<PollReply> {
     return replyOf(await this.#retry(this.#parts.poll, encodePoll(poll), options));
   }
 
-  async #retry(read: Client['read'], request: Uint8Array, options: ReadOptions): Promise<Uint8Array> {
+  async #retry(read: Client['read'], request: Uint8Array, options: Stoppable): Promise<Uint8Array> {
     const { clock } = this;
     for (;;) {
       const deadlineMs = clock.monotonicMs() + attemptMs;
@@ -182,7 +251,7 @@ export class ClientChanges {
         const { code } = error as ConsensusError;
         // A call that has waited too long behind others is dropped before its deadline.
         if (code !== 'E_TIMEOUT' && !this.#parts.transient?.has(code)) throw error;
-        await sleep(clock, retryMs);
+        await sleep(clock, retryMs, options.signal);
       }
     }
   }
@@ -204,7 +273,10 @@ function fetched({ decode }: Subject, bytes: Uint8Array): Fetched {
 function replyOf(bytes: Uint8Array): PollReply {
   const reply = decodePollReply(bytes);
   if (reply !== undefined) return reply;
-  const text =
-    'this member does not serve watch and events to clients: it runs an older release, or has a "stateMachine" instead of a "state". Upgrade the members, or use read.';
-  throw new ConsensusError('E_VERSION', text, 'not-applied');
+  throw lacking('watch and events');
+}
+
+function lacking(calls: string): ConsensusError {
+  const text = `this member does not serve ${calls} to clients: it runs an older release, or has a "stateMachine" instead of a "state". Upgrade the members, or use read.`;
+  return new ConsensusError('E_VERSION', text, 'not-applied');
 }

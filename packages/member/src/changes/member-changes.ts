@@ -1,13 +1,17 @@
-import { ConsensusError } from '@quorate/interface';
+import { ConsensusError, invariant } from '@quorate/interface';
 import type { Failure, Index, Stamp } from '@quorate/interface';
 import type { EventListener, GapListener, ReplicaHooks, ReplicaObserver } from '@quorate/replica';
 import { addSubscriber } from '@quorate/replica/internal';
+import { defaultElectionTimeoutMs } from '@quorate/runtime/internal';
 import { errorOf } from '../errors/failures.ts';
-import { changeStream, gapError } from './change-stream.ts';
-import type { LoggedEvent, StopSignalOptions } from './change-stream.ts';
+import { changeStream } from './change-stream.ts';
+import type { EventOptions, Followed, LoggedEvent, Pull, SubscribeOptions, Subscription } from './change-stream.ts';
 import { overheadBytes } from './event-formats.ts';
 import type { EventFormat } from './event-formats.ts';
 import { EventLog } from './event-log.ts';
+import { Freshness } from './freshness.ts';
+import { gapError, logOf, parsePosition, positionAt, positionIn, takenOf } from './positions.ts';
+import type { Position } from './positions.ts';
 import type { TimeSlices } from './time-slices.ts';
 import { Condition } from './waiting.ts';
 import type { Clock } from './waiting.ts';
@@ -21,6 +25,9 @@ interface ChangesParts {
   /** Runs the selectors and the loops of watchers. */
   readonly slices: TimeSlices;
   readonly onStopped: () => void;
+  readonly electionTimeoutMs?: number | undefined;
+  /** A linearizable read without a query. Only the observer of a member has subscribers who need it. */
+  readonly probe?: (timeoutMs: number) => Promise<unknown>;
 }
 
 /**
@@ -38,11 +45,12 @@ export class MemberChanges implements ReplicaObserver {
   /** Rises whenever the state may have changed. */
   revision = 0;
   isStopped = false;
-  /** True if events are kept even without a consumer, because a client may continue here after a failover. */
+  /** True if events are kept, so that a subscriber can resume here. Those of a state machine need a copy, and wait for a first subscriber. */
   keepsEvents = false;
   readonly listeners: Set<EventListener> = new Set();
   readonly #parts: ChangesParts;
-  #consumers = 0;
+  #freshness: Freshness | undefined;
+  #logName = { name: '', log: '' };
   #hasAskedForIndex = false;
   /** The last index of replayed history, which no consumer in this process is told of. */
   #replayedTo: Index = 0;
@@ -68,6 +76,19 @@ export class MemberChanges implements ReplicaObserver {
     return this.#parts.hooks.stateProblem() === undefined;
   }
 
+  /** The `log` of this member's positions. */
+  get logName(): string {
+    const name = this.#parts.hooks.logName();
+    if (name !== this.#logName.name) this.#logName = { name, log: logOf(name) };
+    return this.#logName.log;
+  }
+
+  get freshness(): Freshness {
+    const { clock, electionTimeoutMs: intervalMs = defaultElectionTimeoutMs, probe } = this.#parts;
+    invariant(probe !== undefined, 'the replica of a group has no subscribers of its own');
+    return (this.#freshness ??= new Freshness({ clock, intervalMs, probe, isClosed: () => this.isStopped }));
+  }
+
   /** Why the member has failed, if it has. */
   get failure(): Failure | undefined {
     return this.#failure;
@@ -75,7 +96,7 @@ export class MemberChanges implements ReplicaObserver {
 
   applied(events: readonly object[] | undefined, stamp: Stamp, isReplayed: boolean): void {
     if (isReplayed) this.#replayedTo = stamp.index;
-    if (events !== undefined && (this.keepsEvents || this.#consumers > 0)) this.#record(events, stamp.index);
+    if (events !== undefined && this.keepsEvents) this.#record(events, stamp.index);
     this.upgraded();
   }
 
@@ -141,27 +162,64 @@ export class MemberChanges implements ReplicaObserver {
   }
 
   /** Implements `events`. */
-  events(options: StopSignalOptions | undefined): AsyncIterableIterator<LoggedEvent<object>> {
-    return changeStream(options, (stop) => {
-      let { index } = this.#parts.hooks.progress();
-      let events: readonly object[] = [];
-      let taken = 0;
-      this.#consumers += 1;
+  events(options: EventOptions | undefined): Subscription<LoggedEvent<object>> {
+    const after = parsePosition(options?.after);
+    const begin = (stop: AbortSignal): Pull<LoggedEvent<object>> => {
+      const { index } = this.#parts.hooks.progress();
+      if (!this.keepsEvents) this.log.clear(index);
+      this.keepsEvents = true;
       this.#endReplay();
-      stop.addEventListener('abort', () => {
-        if (--this.#consumers === 0 && !this.keepsEvents) this.log.clear(this.log.floor);
-      });
+      if (after === undefined) return this.#eventsAfter(index, stop, () => this.#replayedTo);
+      const pull = this.#eventsAfter(after.index, stop, () => 0, after);
+      let isChecked = false;
       return async () => {
-        while (taken === events.length) {
-          index = Math.max(index, this.#replayedTo);
-          if (index < this.log.floor) throw this.#uncopied?.index === this.log.floor ? this.#uncopied.error : gapError(index);
-          const batch = this.log.after(index);
-          if (batch !== undefined) [index, events, taken] = [batch.index, batch.events, 0];
-          else if (!(await this.#wait(this.emitted, stop))) return undefined;
-        }
-        return this.slices.run(() => ({ value: { index, event: this.#parts.format.open(events[taken++] as object) } }));
+        if (isChecked) return pull();
+        // The position may come from a member that is ahead of this one.
+        if (!(await this.#catchUp(stop))) return undefined;
+        if (after.log !== this.logName || after.index > this.#parts.hooks.progress().index) throw gapError(after.index);
+        isChecked = true;
+        return pull();
+      };
+    };
+    return changeStream(options, this.freshness, begin, 'after');
+  }
+
+  /** Implements `follow`. `select` returns a copy of the value. */
+  follow<Value>(select: () => Value, options: SubscribeOptions | undefined): Subscription<Followed<Value, object>> {
+    return changeStream<Followed<Value, object>>(options, this.freshness, (stop) => {
+      let pull: Pull<LoggedEvent<object>> | undefined;
+      return async () => {
+        if (pull !== undefined) return pull();
+        if (!(await this.#catchUp(stop))) return undefined;
+        return this.slices.run(() => {
+          const problem = this.#parts.hooks.stateProblem();
+          if (problem !== undefined) throw problem;
+          const { index } = this.#parts.hooks.progress();
+          pull = this.#eventsAfter(index, stop, () => 0);
+          return { value: { value: select(), position: positionAt(this.logName, index) } };
+        });
       };
     });
+  }
+
+  /** Returns the events after an index, without those up to `skipTo()`, and without those that `position` has had. */
+  #eventsAfter(start: Index, stop: AbortSignal, skipTo: () => Index, position?: Position): Pull<LoggedEvent<object>> {
+    let index = start;
+    let events: readonly object[] = [];
+    let taken = 0;
+    return async () => {
+      while (taken >= events.length) {
+        index = Math.max(index, skipTo());
+        if (index < this.log.floor) throw this.#uncopied?.index === this.log.floor ? this.#uncopied.error : gapError(index);
+        const batch = this.log.after(index);
+        if (batch !== undefined) [index, events, taken] = [batch.index, batch.events, takenOf(position, batch.index)];
+        else if (!(await this.#wait(this.emitted, stop))) return undefined;
+      }
+      return this.slices.run(() => {
+        const event = this.#parts.format.open(events[taken++] as object);
+        return { value: { index, event, position: positionIn(this.logName, index, taken, events.length) } };
+      });
+    };
   }
 
   /** Returns the source of `watch`. By default the first state of each is linearizable, so that it never shows replayed history. */
@@ -176,6 +234,7 @@ export class MemberChanges implements ReplicaObserver {
       );
     return {
       clock: this.clock,
+      freshness: this.freshness,
       run: (work) => this.slices.run(() => (this.isStopped || !this.isReadable ? undefined : work())),
       states: (stop, level) => this.#states(stop, level === 'linearizable' ? () => this.#catchUp(stop) : passLocally),
     };

@@ -22,7 +22,7 @@ export function observeReplica(
   replica: Replica,
   machine: PlainMachine<object> | undefined,
   clock: Clock,
-  clientBytes?: number,
+  { clientBytes, electionTimeoutMs }: { readonly clientBytes?: number | undefined; readonly electionTimeoutMs?: number } = {},
 ): Observers {
   const { hooks } = replica;
   const budget = userTimeOf(replica)?.budget;
@@ -34,8 +34,9 @@ export function observeReplica(
     tasks.close();
     slices.release();
   };
-  const changes = new MemberChanges({ hooks, clock, format, slices, onStopped });
-  if (machine !== undefined)
-    changes.keepsEvents = hooks.servePolls(new PollServer({ replica, hooks, changes, machine, clock, clientBytes }));
+  const probe = (timeoutMs: number): Promise<unknown> => replica.read(new Uint8Array(0), { timeoutMs });
+  const changes = new MemberChanges({ hooks, clock, format, slices, onStopped, electionTimeoutMs, probe });
+  changes.keepsEvents = machine !== undefined;
+  if (machine !== undefined) hooks.servePolls(new PollServer({ replica, hooks, changes, machine, clock, clientBytes }));
   return { changes, tasks, reads: new TimeSlices(budget, 'reads') };
 }

@@ -9,16 +9,20 @@ export type Poll = { readonly waitMs: number } & (
   | { readonly for: 'position' }
   /** A reply takes no further commands' events once it has `bytes`. Older releases ignore that field, and use {@link pageBytes}. */
   | { readonly for: 'events'; readonly after: Index; readonly bytes?: number }
-  /** `hash` is the CRC-32 of the state that the client has. */
-  | { readonly for: 'state'; readonly hash: number }
+  /** `hash` is the CRC-32 of the state that the client has. With `withAnswer`, it has none, and gets the current one at once. */
+  | { readonly for: 'state'; readonly hash: number; readonly withAnswer?: boolean }
   /** `query` is the JSON of a query, and `hash` the CRC-32 of its last answer. */
-  | { readonly for: 'query'; readonly hash: number; readonly query: string }
+  | { readonly for: 'query'; readonly hash: number; readonly query: string; readonly withAnswer?: boolean }
 );
 
 /** The reply to a {@link Poll}. It has no fields if nothing has happened. */
 export interface PollReply {
   /** The index after which the client's next poll for events continues. */
   readonly index?: Index;
+  /** The log to which `index` refers. Older releases do not name it. */
+  readonly log?: string;
+  /** What a read returns for the state at `index`. */
+  readonly answer?: string;
   readonly batches?: readonly (readonly [Index, readonly object[]])[];
   /** True if further events did not fit. */
   readonly isFull?: boolean;

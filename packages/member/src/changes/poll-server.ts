@@ -49,8 +49,23 @@ export class PollServer implements PollHandler {
   poll(request: Uint8Array, done: (answer: Answer) => void, query: Uint8Array = wholeState): void {
     const poll = decodePoll(request);
     if (poll === undefined) done(malformed);
-    else if (poll.for === 'state' || poll.for === 'query') void this.#watch(poll, query, done);
-    else void this.#hold(poll, done);
+    else if (poll.for === 'position' || poll.for === 'events') void this.#hold(poll, done);
+    else if (poll.withAnswer === true) void this.#read(poll, query, done);
+    else void this.#watch(poll, query, done);
+  }
+
+  /** The report of an ordinary read has the index at which its reply was sent, which may be later than that of its state. */
+  async #read({ waitMs }: Poll, query: Uint8Array, done: (answer: Answer) => void): Promise<void> {
+    const { hooks, changes, machine, clock } = this.#parts;
+    const error = await this.#catchUp(clock.monotonicMs() + Math.min(waitMs, maxWaitMs));
+    const read = (): Answer => {
+      try {
+        return reply({ index: hooks.progress().index, log: changes.logName, answer: decodeText(machine.query(query)) ?? '' });
+      } catch (thrown) {
+        return new ConsensusError('E_STATE_MACHINE', `the state cannot be read: ${String(thrown)}`, 'not-applied');
+      }
+    };
+    done(error ?? (await changes.slices.run(read)));
   }
 
   async #watch(poll: Exclude<Poll, EventPoll>, query: Uint8Array, done: (answer: Answer) => void): Promise<void> {
@@ -75,7 +90,7 @@ export class PollServer implements PollHandler {
       const error = await this.#catchUp(deadlineMs);
       if (error !== undefined) return error;
       const { index } = hooks.progress();
-      if (poll.for === 'position') return reply({ index });
+      if (poll.for === 'position') return reply({ index, log: changes.logName });
       // The client has seen entries that the cluster does not have, so the cluster was restored from a backup.
       if (poll.after > index) return reply({ isGap: true });
     }
@@ -112,7 +127,7 @@ export class PollServer implements PollHandler {
       batches.push(`[${index},[${batch.events.map((event) => (event as PlainEvent).json).join()}]]`);
     }
     const end = batch === undefined ? `"index":${hooks.progress().index}` : `"index":${index},"isFull":true`;
-    return encodePollReply(`{${end},"batches":[${batches.join()}]}`);
+    return encodePollReply(`{${end},"log":"${changes.logName}","batches":[${batches.join()}]}`);
   }
 }
 

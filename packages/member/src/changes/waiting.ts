@@ -40,11 +40,8 @@ export class Throttle {
 
   /** Waits until the work may run again. A wait below the timers' resolution of a millisecond is added to the next. */
   async ready(stop: AbortSignal): Promise<void> {
-    if (this.#notBeforeMs - this.#clock.monotonicMs() < 1) return;
-    const due = new Condition();
-    const timer = this.#clock.at(this.#notBeforeMs, () => due.notify());
-    await due.wait(stop);
-    timer.cancel();
+    const waitMs = this.#notBeforeMs - this.#clock.monotonicMs();
+    if (waitMs >= 1) await sleep(this.#clock, waitMs, stop);
   }
 
   run<T>(work: () => T): T {
@@ -56,6 +53,10 @@ export class Throttle {
   }
 }
 
-export function sleep(clock: Clock, ms: number): Promise<void> {
-  return new Promise((resolve) => void clock.at(clock.monotonicMs() + ms, resolve));
+/** Waits for a time, or until `stop` is aborted. */
+export async function sleep(clock: Clock, ms: number, stop: AbortSignal): Promise<void> {
+  const due = new Condition();
+  const timer = clock.at(clock.monotonicMs() + ms, () => due.notify());
+  await due.wait(stop);
+  timer.cancel();
 }

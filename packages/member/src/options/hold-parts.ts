@@ -11,7 +11,7 @@ const holders = new WeakMap<object, () => boolean>();
  * refuse a second member by themselves, because its failed start would close them under the first.
  */
 export async function holdingParts<Started>(
-  options: { readonly [Name in (typeof exclusive)[number]]?: object } & {
+  options: { readonly [Name in (typeof exclusive)[number]]?: object | undefined } & {
     readonly stateMachine?: StateMachine | undefined;
     readonly host: Host;
   },

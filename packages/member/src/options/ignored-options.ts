@@ -34,7 +34,7 @@ function isVolatile({ storage }: Given): boolean {
 }
 
 /** Reports the options that have no effect to `onEvent`, or as warnings without it. Call it before default parts are filled in. */
-export function reportIgnoredOptions(options: { readonly onEvent?: (event: ReplicaEvent) => void }): void {
+export function reportIgnoredOptions(options: { readonly onEvent?: ((event: ReplicaEvent) => void) | undefined }): void {
   const given: Given = options;
   for (const [name, isIgnored, reason] of rules) {
     if (given[name] === undefined || !isIgnored(given)) continue;

@@ -1,5 +1,6 @@
 import { ConsensusError, resolveOptions } from '@quorate/interface';
 import type {
+  GivenOptions,
   CoreKind,
   Failure,
   MessageCodec,
@@ -16,9 +17,11 @@ import type { ClientGuard, ReplicaEvent, ReplicaLimits } from '@quorate/replica'
 import { announcedRules, preferenceProblems } from '@quorate/replica/internal';
 import { selfRepairRule } from '../repair/repair-options.ts';
 import type { SelfRepairOptions } from '../repair/repair-options.ts';
+import { commandTypesOf } from '../state/deploys/command-checks.ts';
 import { plainProblem } from '../state/plain-data.ts';
 import { unstatedVersions } from '../state/shape/unstated-versions.ts';
 import type { StateDefinition } from '../state/state-definition.ts';
+import { timerProblems } from '../state/timers.ts';
 import { reportIgnoredOptions } from './ignored-options.ts';
 import { queryProblems } from '../queries/plain-reads.ts';
 import type { Queries } from '../queries/query-types.ts';
@@ -33,10 +36,9 @@ export interface MemberOptions<M> {
   /** The consensus protocol, such as `raft()`. It must be the same on all members. After `changeProtocol`, the data decides. */
   readonly core: CoreKind<M>;
   /** The further protocols to which the cluster may change, such as `[zab()]`. Your own core comes with its codec. Default: none. */
-  readonly protocols?: readonly (
-    | CoreKind<unknown>
-    | { readonly core: CoreKind<unknown>; readonly codec: MessageCodec<unknown> }
-  )[];
+  readonly protocols?:
+    | readonly (CoreKind<unknown> | { readonly core: CoreKind<unknown>; readonly codec: MessageCodec<unknown> })[]
+    | undefined;
   /** The transport between members, which listens for this member. It may define its own URL schemes. */
   readonly transport: Transport;
   /** Where the member keeps its data. */
@@ -44,111 +46,111 @@ export interface MemberOptions<M> {
   /** The clock, timers and random source, such as `nodeHost()` or `webHost()` of `@quorate/host`. */
   readonly host: Host;
   /** Encodes the protocol's messages. Default: the protobuf codec for the protocol of `core`. */
-  readonly codec?: MessageCodec<M>;
+  readonly codec?: MessageCodec<M> | undefined;
   /** The transport at which clients (`connect`) reach this member. Default: none. */
-  readonly clientTransport?: Transport;
+  readonly clientTransport?: Transport | undefined;
   /**
    * The URL that `leader()` and `peers()` report for this member, on all members. It may have any scheme, so it can also name your own
    * HTTP server. Default: none; in `@quorate/server`, `clientUrl` unless that is a wildcard address.
    */
-  readonly advertiseClientUrl?: string;
+  readonly advertiseClientUrl?: string | undefined;
   /** Authenticates clients and authorises their commands and queries. Default: every client may do everything. */
-  readonly clientGuard?: ClientGuard;
+  readonly clientGuard?: ClientGuard | undefined;
   /** Distinguishes clusters that have the same members. Default `quorate`. */
-  readonly token?: string;
+  readonly token?: string | undefined;
   /**
    * If set, an empty directory joins a running cluster, to which `addMember` must have added this member. If you give a
    * `transport`, pass a second one here instead of `true`; it is used to ask the running members. Default false: an empty
    * directory starts a new cluster.
    */
-  readonly existing?: boolean | Transport;
+  readonly existing?: boolean | Transport | undefined;
   /**
    * The peer URL of a running member, or of several. A member with an empty storage asks there to be added, catches up and becomes
    * a voter; `members` needs only its own URL. A storage with data ignores this option. Opening fails with `E_PERMISSION` unless the
    * asked member has `allowJoin`, with `E_MEMBER_EXISTS` if the name or URL is taken, and with `E_CLUSTER_STATE` after
    * `joinTimeoutMs`. Default: an empty storage starts a new cluster.
    */
-  readonly join?: string | readonly string[];
+  readonly join?: string | readonly string[] | undefined;
   /**
    * With `join`: the member stays a learner, which receives the log but does not vote, until `promoteMember` is called.
    * Default false.
    */
-  readonly joinAsLearner?: boolean;
+  readonly joinAsLearner?: boolean | undefined;
   /** How many milliseconds to keep asking the members in `join`. It does not limit catching up. Default 30 000. */
-  readonly joinTimeoutMs?: number;
+  readonly joinTimeoutMs?: number | undefined;
   /**
    * A second transport that need not listen, with which to ask the members in `join`, or for a repair. It is required if you give a
    * `transport`, because a transport can be started only once. A member that has both `selfRepair.wiped` and `join` or `existing` asks twice,
    * and needs a function that returns a new one.
    */
-  readonly joinTransport?: Transport | (() => Transport);
+  readonly joinTransport?: Transport | (() => Transport) | undefined;
   /**
    * Has a healthy quorum replace this member with a new id if its data is corrupt, and does the same for others. Give it to all members. The
    * repair happens while opening, which reads the data twice and waits for that quorum. Damage that is found later ends the member through
    * `onFailure`: close it, and open it again. Opening fails with `E_USAGE` if the storage lacks `setAside`. Default false.
    */
-  readonly selfRepair?: boolean | SelfRepairOptions;
+  readonly selfRepair?: boolean | SelfRepairOptions | undefined;
   /**
    * Lets other processes add themselves to the cluster by naming this member in `join`. They need the same `token`, and must pass
    * the authentication of peers. Default false.
    */
-  readonly allowJoin?: boolean;
+  readonly allowJoin?: boolean | undefined;
   /**
    * The name of the voter that should lead whenever it is healthy and has caught up. Give all members the same name. Default: no
    * preference.
    */
-  readonly preferredLeader?: string;
+  readonly preferredLeader?: string | undefined;
   /**
    * Several such voters, the best first, in place of `preferredLeader`. Leadership moves to the first one that is healthy, so a voter
    * that is not listed keeps it only while none of them is. Give all members the same list. Default: no preference.
    */
-  readonly preferredLeaders?: readonly string[];
+  readonly preferredLeaders?: readonly string[] | undefined;
   /**
    * If true, this member keeps its leadership when its disk, event loop or links are much slower than those of the others, and only
    * reports that. Default: false, so that it hands over after about seven seconds.
    */
-  readonly keepSlowLeader?: boolean;
+  readonly keepSlowLeader?: boolean | undefined;
   /**
    * Recovers from the loss of a majority by starting a new one-member cluster with this member's data. Set it for one start
    * only. Default false.
    */
-  readonly forceNewCluster?: boolean;
+  readonly forceNewCluster?: boolean | undefined;
   /** The names of learners that may replace a dead voter. Default: no self-healing. */
-  readonly standbys?: readonly string[];
+  readonly standbys?: readonly string[] | undefined;
   /** How many milliseconds a voter must be unreachable before a standby replaces it. Default 300 000. */
-  readonly healAfterMs?: number;
+  readonly healAfterMs?: number | undefined;
   /**
    * The number of entries after which a snapshot is due. It is due earlier after 64 MiB of journal, and later if the state is
    * large. Default 10 000.
    */
-  readonly snapshotCount?: number;
+  readonly snapshotCount?: number | undefined;
   /**
    * The pause before each pass of the scrub, which reads the stored data at up to 4 MiB/s and repairs damage from memory. 0 turns it
    * off. Default: 3 600 000 ms.
    */
-  readonly scrubIntervalMs?: number;
+  readonly scrubIntervalMs?: number | undefined;
   /**
    * How long the id of a command is kept at least, in milliseconds of cluster time. The setting is replicated: a leader that has it writes it
    * into the log with the next id, and it then holds for all ids. Default: the replicated value, which is 600 000 at first.
    */
-  readonly idRetentionMs?: number;
+  readonly idRetentionMs?: number | undefined;
   /**
    * Members compare hashes of their states (`stateMachine.stateHash`) after every this many commands. It must be the same on all
    * members. Default 0: never.
    */
-  readonly compareStatesEvery?: number;
+  readonly compareStatesEvery?: number | undefined;
   /** Whether the leader or a quorum confirms linearizable reads. `quorum` requires Multi-Paxos. Default `leader`. */
-  readonly readFrom?: 'leader' | 'quorum';
-  readonly limits?: Partial<ReplicaLimits>;
+  readonly readFrom?: 'leader' | 'quorum' | undefined;
+  readonly limits?: GivenOptions<Partial<ReplicaLimits>> | undefined;
   /** Allows listening beyond loopback without TLS or authentication, so that anyone who can connect can read and write. Default false. */
-  readonly insecure?: boolean;
+  readonly insecure?: boolean | undefined;
   /** Receives the member's events, such as role changes, snapshots and log lines. Default: warnings and errors become process warnings. */
-  readonly onEvent?: (event: ReplicaEvent) => void;
+  readonly onEvent?: ((event: ReplicaEvent) => void) | undefined;
   /**
    * Called when the member has failed; it acknowledges nothing from then on. By default the error is thrown as an uncaught
    * exception, which ends the process; `E_REMOVED` only emits a process warning.
    */
-  readonly onFailure?: (failure: Failure) => void;
+  readonly onFailure?: ((failure: Failure) => void) | undefined;
 }
 
 /** The options of {@link openMember} for a member whose state is plain data (`state`) instead of a state machine. */
@@ -287,6 +289,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     upgrade: undefined,
     prepare: undefined,
     queries: undefined,
+    timers: undefined,
     trial: undefined,
     runsOnLeader: undefined,
     undefinedInOldEntries: undefined,
@@ -298,6 +301,7 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     initial: { words: 'an object or a list, such as { total: 0 }', accepts: (value) => typeof value === 'object' },
     apply: { type: 'function' },
     queries: { words: 'an object of functions', accepts: isObject },
+    timers: { words: 'an object of functions', accepts: isObject },
     version: { wholeFrom: 1 },
     initialVersion: { wholeFrom: 1 },
     minVersion: { wholeFrom: 1 },
@@ -321,7 +325,8 @@ const stateRules: OptionRules<StateDefinition<object, unknown, unknown>> = {
     for (const name of ['apply', 'upgrade', 'prepare'] as const)
       if (/Async|Generator/u.test(Object.prototype.toString.call(state[name])))
         problems.push(`state.${name} must be a synchronous function, but is async`);
-    return [...problems, ...queryProblems(state.queries).map((text) => `state.${text}`)];
+    const ofFunctions = [...queryProblems(state.queries), ...timerProblems(state, commandTypesOf(state))];
+    return [...problems, ...ofFunctions.map((text) => `state.${text}`)];
   },
 };
 

@@ -1,6 +1,6 @@
 import type { ReadLevel } from '@quorate/interface';
 import type { ReadOptions } from '@quorate/replica';
-import type { StopSignalOptions } from '../changes/change-stream.ts';
+import type { Followed, SubscribeOptions, Subscription } from '../changes/change-stream.ts';
 
 /** The third argument of a query. */
 export type QueryStamp = {
@@ -32,9 +32,9 @@ type Fields<F> = F extends (state: never, query: infer Query, active: never) => 
 type ResultOf<F> = F extends (...given: never) => infer Result ? Result : never;
 
 /** The options of the `watch` of a query. */
-export interface WatchOptions<Level = ReadLevel> extends StopSignalOptions {
+export interface WatchOptions<Level = ReadLevel> extends SubscribeOptions {
   /** How values are read. With `local`, a value may be older than the one before it after a failover. Default: `linearizable`. */
-  readonly consistency?: Level;
+  readonly consistency?: Level | undefined;
 }
 
 /** The forms of `read` and `watch` that take a query. */
@@ -54,15 +54,27 @@ export interface QueryMethods<Q, Options, Level> {
   watch<Type extends keyof Q & string>(
     query: { readonly type: Type } & Fields<Q[Type]>,
     options?: WatchOptions<Level>,
-  ): AsyncIterableIterator<ResultOf<Q[Type]>>;
+  ): Subscription<ResultOf<Q[Type]>>;
 }
 
-/** What the queries `Q` add to a member, group or client. A state without queries adds nothing, so its test doubles need nothing. */
-export type QueryCalls<Q, Options = ReadOptions, Level = ReadLevel> = string extends keyof Q
+/** The form of `follow` that takes a query. */
+interface FollowsQuery<Q, Event> {
+  /** Iterates over the current result of a query, and then over exactly the events after the state on which it ran. */
+  follow<Type extends keyof Q & string>(
+    query: { readonly type: Type } & Fields<Q[Type]>,
+    options?: SubscribeOptions,
+  ): Subscription<Followed<ResultOf<Q[Type]>, Event>>;
+}
+
+/**
+ * What the queries `Q` add to a member, group or client. A state without queries adds nothing, so its test doubles need nothing. A group
+ * has no events, and gives null for their type.
+ */
+export type QueryCalls<Q, Event = object, Options = ReadOptions, Level = ReadLevel> = string extends keyof Q
   ? unknown
   : [keyof Q] extends [never]
     ? unknown
-    : QueryMethods<Q, Options, Level>;
+    : QueryMethods<Q, Options, Level> & ([null] extends [Event] ? unknown : FollowsQuery<Q, Event>);
 
 /** The queries of a state's definition. */
 export type QueriesOf<Definition> = Definition extends { readonly queries?: infer Q } ? NonNullable<Q> : unknown;

@@ -1,4 +1,5 @@
 import type { Config, CoreKind, Host, MemberId, MemberInfo } from '@quorate/interface';
+import type { WithDefaults } from '@quorate/runtime/internal';
 import type { Hello } from '@quorate/runtime';
 import { adviceFor, quorumSize } from '@quorate/runtime/internal';
 import type { Audience } from '@quorate/runtime/internal';
@@ -10,7 +11,7 @@ import type { SelfRepairOptions } from './repair-options.ts';
 
 interface GrantParts {
   readonly self: string;
-  readonly options: Required<SelfRepairOptions>;
+  readonly options: WithDefaults<SelfRepairOptions>;
   readonly host: Host;
   readonly report: (text: string) => void;
   readonly audience?: Audience | undefined;
@@ -164,7 +165,7 @@ function otherSwap(own: MemberInfo, { members }: Config, contacts: Contacts): Re
 }
 
 /** Returns why a member that was replaced `agoMs` ago is not replaced again, or undefined if it may be. */
-export function tooSoon(agoMs: number, { minIntervalMs }: Required<SelfRepairOptions>): string | undefined {
+export function tooSoon(agoMs: number, { minIntervalMs }: WithDefaults<SelfRepairOptions>): string | undefined {
   // The wall clock may have been set back.
   if (agoMs < 0 || agoMs >= minIntervalMs) return undefined;
   const minutes = (ms: number): number => Math.ceil(ms / 60_000);

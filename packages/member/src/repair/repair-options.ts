@@ -1,5 +1,6 @@
 import { failure } from '@quorate/interface';
 import type { Failure, OptionRule } from '@quorate/interface';
+import type { WithDefaults } from '@quorate/runtime/internal';
 import { adviceFor, advised } from '@quorate/runtime/internal';
 import type { Audience } from '@quorate/runtime/internal';
 
@@ -9,11 +10,11 @@ export interface SelfRepairOptions {
    * Also replaces a member whose storage is empty or a stale copy. A wrong mount looks the same, and would be filled with a new copy of the
    * data. Default false.
    */
-  readonly wiped?: boolean;
+  readonly wiped?: boolean | undefined;
   /** A member is replaced at most once in this many milliseconds, so that a bad disk gets noticed. Default 86 400 000: a day. */
-  readonly minIntervalMs?: number;
+  readonly minIntervalMs?: number | undefined;
   /** How many milliseconds opening waits for room and a healthy quorum before it fails with the error about the damage. Default: no limit. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 const fieldRules: Readonly<Record<string, (value: unknown) => boolean>> = {
@@ -35,7 +36,7 @@ export const selfRepairRule: OptionRule = {
 };
 
 /** Fills in the defaults. */
-export function resolveRepairOptions(given: true | SelfRepairOptions): Required<SelfRepairOptions> {
+export function resolveRepairOptions(given: true | SelfRepairOptions): WithDefaults<SelfRepairOptions> {
   const { wiped = false, minIntervalMs = 86_400_000, timeoutMs = Number.POSITIVE_INFINITY } = given === true ? {} : given;
   return { wiped, minIntervalMs, timeoutMs };
 }

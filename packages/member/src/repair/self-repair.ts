@@ -1,5 +1,6 @@
 import { failure, invariant, isFailure, lostData } from '@quorate/interface';
 import type { Config, CoreKind, Failure, RepairRecord, StateMachine, Transport } from '@quorate/interface';
+import type { WithDefaults } from '@quorate/runtime/internal';
 import { adviceFor, defaultGraceMs, factOf } from '@quorate/runtime/internal';
 import type { Advice } from '@quorate/runtime/internal';
 import { engineKey } from '@quorate/replica/internal';
@@ -47,7 +48,7 @@ export class SelfRepair {
   readonly handler: RepairHandler;
   private readonly request: IdentityRequest;
   private readonly setup: RepairSetup;
-  private readonly options: Required<SelfRepairOptions>;
+  private readonly options: WithDefaults<SelfRepairOptions>;
   private readonly grants: RepairGrants;
   private record = noRepairs;
   /** True if the storage holds a pending repair that was dropped. */

@@ -2,7 +2,10 @@ import { argumentError, checkOptionNames } from '@quorate/interface';
 import type { Stamp } from '@quorate/interface';
 import { typeOf, unknownType, withCommandTypes } from './deploys/command-checks.ts';
 import { unstatedVersions } from './shape/unstated-versions.ts';
-import type { Output, StateDefinition } from './state-definition.ts';
+import type { NotJson, Refusing } from './json-types.ts';
+import type { DueTime, Output, StateDefinition } from './state-definition.ts';
+import { timerProblems } from './timers.ts';
+import { hasInput } from './with-input.ts';
 import { queryProblems } from '../queries/plain-reads.ts';
 import type { Queries } from '../queries/query-types.ts';
 
@@ -40,7 +43,7 @@ export type EventOf<H extends Readonly<Record<string, Handler>>> = {
 /** The argument of {@link defineState}: a `StateDefinition` with one function for each type of command instead of `apply`. */
 export interface CommandsDefinition<State extends object, H extends VersionedHandlers<State>, Q = Queries<State>> extends Omit<
   StateDefinition<State, NoInfer<CommandOf<H>>, unknown>,
-  'apply' | 'queries'
+  'apply' | 'queries' | 'timers'
 > {
   /** Every member runs these functions, so they must be deterministic. */
   readonly commands: H;
@@ -59,10 +62,22 @@ export interface MutationsDefinition<State extends object, H extends VersionedHa
    * may run more than once for a call, so it must not act on anything but the state.
    */
   readonly mutations: H;
+  /** See `StateDefinition.timers`. */
+  readonly timers?: NoInfer<{ readonly [Type in keyof H]?: DueTime<State> }>;
 }
 
+/** The messages about the inputs and results of a set of functions. */
+type CallProblems<H> = {
+  [Type in keyof H & string]: H[Type] extends (state: never, input: infer Input, ...others: never) => infer Result
+    ? NotJson<Input, `the input of ${Type}`> | NotJson<Result, `the result of ${Type}`>
+    : never;
+}[keyof H & string];
+
+/** Fails to compile if a definition has a value that is not JSON. */
+type OnlyJson<State, H, Q> = NoInfer<Refusing<'name', NotJson<State, 'initial'> | CallProblems<H> | CallProblems<Q>>>;
+
 const optionNames = (
-  'name initial mutations commands queries prepare version minVersion initialVersion upgrade ' +
+  'name initial mutations commands queries timers prepare version minVersion initialVersion upgrade ' +
   'trial runsOnLeader compareStates usesTime undefinedInOldEntries'
 ).split(' ');
 
@@ -88,7 +103,7 @@ const optionNames = (
  * ```
  */
 export function defineState<State extends object, H extends VersionedHandlers<State>, Q extends Queries<State> = Queries<State>>(
-  definition: CommandsDefinition<State, H, Q> | MutationsDefinition<State, H, Q>,
+  definition: (CommandsDefinition<State, H, Q> | MutationsDefinition<State, H, Q>) & OnlyJson<State, H, Q>,
 ): StateDefinition<State, CommandOf<H>, ResultOf<H[keyof H]>, EventOf<H>, Q> {
   const handlers = handlersOf<State>(definition);
   checkOptionNames('defineState', definition, optionNames);
@@ -102,13 +117,15 @@ export function defineState<State extends object, H extends VersionedHandlers<St
     commands: _commands,
     mutations,
     ...others
-  } = definition as CommandsDefinition<State, H, Q> & { readonly mutations?: H };
+  } = definition as CommandsDefinition<State, H, Q> &
+    Pick<StateDefinition<State, never, unknown>, 'timers'> & { readonly mutations?: H };
   const kind = mutations === undefined ? {} : { runsOnLeader: true };
-  const problem = queryProblems(definition.queries)[0] ?? unstatedVersions({ ...others, ...kind });
+  const given = { ...others, ...kind };
+  const problem =
+    queryProblems(definition.queries)[0] ?? timerProblems(given, [...handlers.keys()])[0] ?? unstatedVersions(given);
   if (problem !== undefined) throw argumentError(`defineState: ${problem}.`);
   return {
-    ...others,
-    ...kind,
+    ...given,
     prepare(command) {
       handlerOf(command);
       return definition.prepare === undefined ? command : definition.prepare(command);
@@ -134,8 +151,12 @@ function handlersOf<State>(
     throw argumentError('defineState needs "commands" or "mutations", an object with one function for each type of command.');
   if (given !== undefined && 'apply' in given)
     throw argumentError(`defineState takes "${kind}" instead of "apply". Remove one, and use a state with "apply" directly.`);
-  for (const [type, handler] of entries)
+  for (const [type, handler] of entries) {
     if (Object.prototype.toString.call(handler) !== '[object Function]')
       throw argumentError(`defineState: ${kind}.${type} must be a synchronous function.`);
+    // Every member would run the schema, after the command is in the log.
+    if (kind === 'commands' && hasInput(handler as object))
+      throw argumentError(`defineState: commands.${type} cannot use withInput. Use "mutations", or validate it in "prepare".`);
+  }
   return new Map(entries as [string, Handlers<State>[string]][]);
 }

@@ -34,7 +34,9 @@ import { PlainReads, readKind } from '../queries/plain-reads.ts';
 import { EarlyChecks } from './early-checks.ts';
 import { isPreludeCommand } from './shape/prelude.ts';
 import { viewOfWhole } from './shape/whole-reads.ts';
+import { readOnly } from './read-only.ts';
 import { running } from './run-command.ts';
+import { Timers } from './timers.ts';
 
 export { decodeReply } from './answers.ts';
 export type { PlainEvent } from './run-command.ts';
@@ -60,14 +62,26 @@ export const wholeState: Uint8Array = encodeText('state');
 export function plainMachine<State extends object, Command, Reply, Event extends object = object>(
   definition: StateDefinition<State, Command, Reply, Event>,
 ): PlainMachine<State> {
-  const current: CurrentState<State> = new CurrentState(definition, { rules: () => rules, onChange: () => reads.changed() });
+  const onChange = (): void => {
+    reads.changed();
+    timers?.changed();
+  };
+  const current: CurrentState<State> = new CurrentState(definition, { rules: () => rules, onChange });
   const { shape } = current;
   const early = new EarlyChecks();
-  const patches = new PatchedState(definition, current, {
+  const timers: Timers<State> | undefined =
+    Object.keys(definition.timers ?? {}).length === 0
+      ? undefined
+      : new Timers(definition.timers ?? {}, {
+          state: () => readOnly(view(), machine),
+          wallMs: (): number => time().wallMs,
+          warn: (text) => shape.context?.warn(text),
+        });
+  const patches = new PatchedState(timers === undefined ? definition : neverEarly(definition, timers), current, {
     onBug: (command, what): void => checks.mutationThrew(command, what),
     timed: (command, run): Uint8Array => timed('mutation', checks.nameOf(command), run),
   });
-  const { rules, checks, timed, time, hooks }: PlainDeploys = plainDeploys(definition, current, patches);
+  const { rules, checks, timed, time, hooks }: PlainDeploys = plainDeploys(definition, current, patches, timers);
   const run = running(definition, { rules, checks, timed, early });
 
   const view = (): State => {
@@ -85,7 +99,7 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     current.version = version;
   };
 
-  return {
+  const machine: PlainMachine<State> = {
     get name() {
       return shape.name;
     },
@@ -98,7 +112,8 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     version: definition.version ?? 1,
     state: view,
     ...hooks,
-    ...guarding(definition, () => current.state, { rules, checks, patches, shape }),
+    ...guarding(definition, () => current.state, { rules, checks, patches, shape }, timers),
+    ...(timers && { duties: (tenure) => timers.duties(tenure) }),
     apply(command, stamp, out) {
       upgrade(stamp.version ?? 1);
       current.changed();
@@ -112,6 +127,18 @@ export function plainMachine<State extends object, Command, Reply, Event extends
     ...reading(reads),
     stateHash: () => crc32(encodeText(stateJson(current.state)), 0),
     ...snapshotting(current, { patches, rules, early }),
+  };
+  return machine;
+}
+
+function neverEarly<State extends object, Command, Reply, Event extends object>(
+  definition: StateDefinition<State, Command, Reply, Event>,
+  timers: Timers<State>,
+): StateDefinition<State, Command, Reply | undefined, Event> {
+  return {
+    ...definition,
+    apply: (draft, command, stamp, out) =>
+      timers.isEarly(draft, stamp) ? undefined : definition.apply(draft, command, stamp, out),
   };
 }
 
@@ -164,13 +191,16 @@ function guarding<State extends object, Command>(
     patches,
     shape,
   }: Pick<PlainDeploys, 'rules' | 'checks'> & { readonly patches: PatchedState; readonly shape: Shape },
+  timers: Timers<State> | undefined,
 ): Pick<StateMachine, 'prepare' | 'memoryUse' | 'grows'> {
   const { checkEffect, ...guards } = plainGuards(definition, current, patches);
   return {
     ...guards,
     prepare(given, stamp) {
-      const patch = isPatch(given) ? undefined : patches.prepare(given, stamp as Stamp);
-      if (patch !== undefined) return patch;
+      if (patches.isOpen && !isPatch(given))
+        return (
+          timers?.prepare(given, (command) => patches.prepare(command, stamp as Stamp)) ?? patches.prepare(given, stamp as Stamp)
+        );
       if (isPatch(given) || isPreludeCommand(given)) throw new TypeError('a command must be JSON');
       const tooOld = shape.versionProblem();
       if (tooOld !== undefined) throw new RangeError(tooOld);

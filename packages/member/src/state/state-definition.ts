@@ -34,6 +34,12 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    */
   readonly queries?: Q;
   /**
+   * Says when mutations are next due, by their types: in milliseconds since 1970 on the leader's wall clock, or undefined for never. The
+   * leader runs `{ type }` then, and never earlier. That mutation must handle all that is due at `stamp.wallMs`: a timer that throws or stays
+   * due is tried again after 1 s to 1 minute, and shows in `status().failingTimers` of the leader. Default: none.
+   */
+  readonly timers?: Readonly<Record<string, DueTime<State>>>;
+  /**
    * Validates a command on the leader, and returns the command to replicate instead. It must be pure. If it throws, nothing is
    * replicated, and the caller's error has the outcome `not-applied`.
    */
@@ -70,6 +76,9 @@ export interface StateDefinition<State extends object, Command, Reply, Event ext
    */
   readonly undefinedInOldEntries?: 'keep' | 'delete';
 }
+
+/** A timer. It is declared as a method, so that a definition is assignable to one of a wider state. */
+export type DueTime<State> = { dueMs(state: State): number | null | undefined }['dueMs'];
 
 /** The last argument of `apply`. Annotate it, as in `out: Output<JobEvent>`, to give the state's events a type. */
 export interface Output<Event extends object = object> {

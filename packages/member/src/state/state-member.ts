@@ -1,9 +1,17 @@
 import type { ReadReport, Stamp } from '@quorate/interface';
 import { checkCallback, checkCallOptions } from '@quorate/runtime/internal';
 import type { ExecuteOptions, GapListener, MemberCalls, ReadOptions } from '@quorate/replica';
-import type { LoggedEvent, StopSignalOptions } from '../changes/change-stream.ts';
+import type {
+  EventOptions,
+  Followed,
+  LoggedEvent,
+  StopSignalOptions,
+  SubscribeOptions,
+  Subscription,
+} from '../changes/change-stream.ts';
 import type { Observers } from '../changes/observe-replica.ts';
-import { watchState } from '../changes/watch.ts';
+import { SharedQueries } from '../changes/shared-queries.ts';
+import { watchSelection, watchState } from '../changes/watch.ts';
 import { closable } from '../disposal.ts';
 import type { Closable } from '../disposal.ts';
 import { withExecute } from '../leader-task/while-leader.ts';
@@ -45,10 +53,15 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
    * time the result differs. A slow consumer gets only the latest value. The iteration ends with `break`, the signal or `close`, and
    * throws what the selector throws.
    */
-  watch<Value>(selector: Selector<State, Value>, options?: StopSignalOptions): AsyncIterableIterator<ResultCopy<Value>>;
-  watch<Value>(selector: (state: State) => Value, options?: StopSignalOptions): AsyncIterableIterator<Value>;
+  watch<Value>(selector: Selector<State, Value>, options?: SubscribeOptions): Subscription<ResultCopy<Value>>;
+  watch<Value>(selector: (state: State) => Value, options?: SubscribeOptions): Subscription<Value>;
   /** Iterates over the events that `apply` emits from now on, as {@link Member.events} describes. */
-  events(options?: StopSignalOptions): AsyncIterableIterator<LoggedEvent<Event>>;
+  events(options?: EventOptions): Subscription<LoggedEvent<Event>>;
+  /**
+   * Iterates first over what `selector` returns for the state, as a linearizable read sees it, and then over exactly the events after that
+   * state. Each item has a `position`, after which `events` resumes. It ends and throws as `events` does.
+   */
+  follow<Value>(selector: (state: State) => Value, options?: SubscribeOptions): Subscription<Followed<Value, Event>>;
   /**
    * Calls `listener` after each command that this member applies, and before the next, with its events, which may be none. Replayed history is
    * left out. Returns a function that unsubscribes. `onGap` is called with `E_COMPACTED` in place of the commands that a snapshot skips, and
@@ -60,7 +73,7 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
 /** The type of the member of a state, as in `MemberOf<typeof counter>`. */
 export type MemberOf<Definition> =
   Definition extends StateDefinition<infer State, infer Command, infer Reply, infer Event>
-    ? StateMember<State, Command, Reply, Event> & QueryCalls<QueriesOf<Definition>>
+    ? StateMember<State, Command, Reply, Event> & QueryCalls<QueriesOf<Definition>, Event>
     : never;
 
 const nothing = new Uint8Array(0);
@@ -76,6 +89,9 @@ export function stateMemberOf(
     decodeReply(await member.execute(encodeCommand(command), options));
   const timed = timedOf(machine);
   const source = changes.sourceOf(() => member.read(nothing, { consistency: 'local' }));
+  const queries = new SharedQueries(changes, machine);
+  const select = (look: (state: object) => unknown): never =>
+    timed('selector', '', () => copyOfAnswer(look(readOnly(machine.state(), machine)))) as never;
   return closable({
     listMembers,
     reconfigure,
@@ -94,7 +110,7 @@ export function stateMemberOf(
       await member.read(nothing, options?.onServed ? { ...options, onServed: (report) => reports.push(report) } : options);
       const run = (): never => {
         for (const { method } of reports) options?.onServed?.({ method, index: member.status().applied });
-        return timed('selector', '', () => copyOfAnswer(look(readOnly(machine.state(), machine)))) as never;
+        return select(look);
       };
       return reads.read(run, deadlineMs, options?.signal);
     },
@@ -102,7 +118,12 @@ export function stateMemberOf(
       if (typeof selector === 'function')
         return watchState((state) => timed('selector', '', () => selector(state)), options, source, machine) as never;
       const request = encodeQuery(selector, 'selector');
-      return watchState(() => decodeResult(machine.query(request)), options, source) as never;
+      return watchSelection<never>((stop) => queries.join(request, stop), options, source);
+    },
+    follow: (selector, options) => {
+      if (typeof selector === 'function') return changes.follow(() => select(selector), options);
+      const request = encodeQuery(selector, 'selector');
+      return changes.follow(() => decodeResult(machine.query(request)) as never, options);
     },
     events: (options) => member.events(options),
     subscribe(listener, onGap) {

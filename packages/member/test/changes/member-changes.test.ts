@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import type { LoggedEvent, Member, Output } from '../../src/index.ts';
+import type { LoggedEvent, Subscription, Member, Output } from '../../src/index.ts';
 import { Cluster, collect, counter, protocols, times, totals } from '../fixtures/cluster.ts';
 import type { Added, Collected, Counter } from '../fixtures/cluster.ts';
 import { echoMachine } from '../fixtures/echo-machine.ts';
@@ -142,7 +142,7 @@ describe('events', () => {
   test('are typed, and share nothing with the state or with other consumers', async () => {
     const cluster = await alone();
     const [first, second] = [cluster.get('a').events(), cluster.get('a').events()];
-    expectTypeOf(first).toEqualTypeOf<AsyncIterableIterator<LoggedEvent<Added>>>();
+    expectTypeOf(first).toEqualTypeOf<Subscription<LoggedEvent<Added>>>();
     await cluster.execute('a', { add: 1, other: 1 }, one);
     for await (const { event } of first) {
       event.state.total = 99;

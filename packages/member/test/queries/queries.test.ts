@@ -26,8 +26,8 @@ const notes = defineState({
     version: (_state, _query, { version }) => version,
     throws: () => JSON.parse('{') as number,
     mutates: (state) => state.list.push(1),
-    rejects: () => Promise.reject(new Error('late')),
-    date: () => ({ at: new Date(0) }),
+    rejects: () => Promise.reject(new Error('late')) as unknown,
+    date: () => ({ at: new Date(0) as unknown }),
   },
 });
 const [getA, push, slow] = [{ type: 'get', key: 'a' }, { type: 'push' }, { type: 'slow' }] as const;

@@ -191,6 +191,8 @@ export class TenureManager<M> implements ReplySink {
           command,
           position: undefined,
           number,
+          // The command of a state with mutations is one of its timers, and must become a patch like a caller's.
+          isFenced: member.patches?.areMade === true,
           deadlineMs: member.now() + limits.requestTimeoutMs,
           receiver: ignoreReplies,
           token: 0,

@@ -1,4 +1,5 @@
 import type { CallLimit } from '../memory/call-limit.ts';
+import type { FailingTimer } from '../replica-status.ts';
 import type { RecordCall } from '../user-code/call-times.ts';
 
 /** The key under which a state machine has its {@link Application}. */
@@ -18,6 +19,7 @@ export interface Application {
   readonly storedReply: (reply: Uint8Array) => Uint8Array;
   /** Returns the reply to a command that was not run. */
   readonly refusalReply: (reason: RefusalReason) => Uint8Array;
+  failingTimers(): readonly FailingTimer[];
   readonly patches: Patches;
   readonly shape: Shape;
   /** Called once, before the replica starts. */

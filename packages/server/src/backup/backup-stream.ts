@@ -14,12 +14,12 @@ export interface BackupOptions {
    * `linearizable` (default): the backup has every write that was acknowledged before the call, which needs a majority. `local`: it has what
    * this member has applied; use it after the loss of a majority.
    */
-  readonly consistency?: 'linearizable' | 'local';
+  readonly consistency?: 'linearizable' | 'local' | undefined;
   /**
    * How long to wait for a majority, in milliseconds. It does not limit the transfer itself. Default: `requestTimeoutMs` of
    * `defaultReplicaLimits`.
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
 }
 
 /**

@@ -19,15 +19,15 @@ import { summarize } from './space-summary.ts';
 /** The options of `backupSpaces`. `timeoutMs` (default 30 000, or 30 election timeouts if that is longer) limits the wait for the snapshot, and not the writing. */
 export interface SpaceBackupOptions extends CallOptions {
   /** The names of the spaces. Default: all. */
-  readonly spaces?: readonly string[];
+  readonly spaces?: readonly string[] | undefined;
 }
 
 /** The options of `restoreSpaces`. `timeoutMs` has the same default as for a backup, and limits each step, and not the whole. */
 export interface SpaceRestoreOptions extends CallOptions {
   /** The names of the spaces. Default: all that the backup has. */
-  readonly spaces?: readonly string[];
+  readonly spaces?: readonly string[] | undefined;
   /** The placement of all these spaces. Default: the one that each had. */
-  readonly placement?: Placement;
+  readonly placement?: Placement | undefined;
 }
 
 const rules = {

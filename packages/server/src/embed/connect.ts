@@ -1,3 +1,4 @@
+import type { GivenOptions } from '@quorate/interface';
 import type { Client, ReadOptions } from '@quorate/client';
 import { nodeHost } from '@quorate/host/node';
 import * as portable from '@quorate/member';
@@ -7,12 +8,12 @@ import { tcpTransport } from '@quorate/transport-tcp';
 import type { TlsOptions } from '@quorate/transport-tcp';
 
 /** The options of {@link connect}. All are optional; by default the client uses TCP and `nodeHost()`. */
-export interface ConnectOptions extends Partial<portable.ConnectOptions> {
+export interface ConnectOptions extends GivenOptions<Partial<portable.ConnectOptions>> {
   /**
    * The TLS files for connecting: the CA that signed the members' certificates, and a client certificate if they require one.
    * Default: no TLS.
    */
-  readonly tls?: TlsOptions;
+  readonly tls?: TlsOptions | undefined;
 }
 
 /** The frame size limit, which exceeds the largest reply that a member can send. */
@@ -34,7 +35,7 @@ export function connect(urls: string | readonly string[], options: ConnectOption
 export function connect<State extends object, Command, Reply, Event extends object, Q extends Queries<State> = Queries<State>>(
   urls: string | readonly string[],
   options: ConnectOptions & { readonly state: StateDefinition<State, Command, Reply, Event, Q> },
-): StateClient<State, Command, Reply, Event> & QueryCalls<Q, ReadOptions>;
+): StateClient<State, Command, Reply, Event> & QueryCalls<Q, Event, ReadOptions>;
 export function connect<State = unknown, Command = unknown, Reply = unknown, Event extends object = object>(
   urls: string | readonly string[],
   options?: ConnectOptions,

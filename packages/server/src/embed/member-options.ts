@@ -18,7 +18,7 @@ import type { Parts } from '../parts/parts.ts';
  * ```
  */
 export type WithParts<Options> = Omit<Options, keyof Parts> & {
-  readonly [Name in keyof Parts]?: Parts[Name] | (Name extends keyof Options ? Options[Name] : never);
+  readonly [Name in keyof Parts]?: Parts[Name] | (Name extends keyof Options ? Options[Name] : never) | undefined;
 };
 
 /** The options of {@link openMember}. Only `name`, `members` and `stateMachine` are required. */
@@ -26,37 +26,37 @@ export interface MemberOptions<M> extends Omit<portable.MemberOptions<M>, 'core'
   /**
    * The consensus protocol. It must be the same on all members. After `changeProtocol`, the data decides. Default `raft()`.
    */
-  readonly core?: CoreKind<M>;
+  readonly core?: CoreKind<M> | undefined;
   /** The directory for all durable data. A relative path is resolved once, at the call. Default `./NAME.quorate`. */
-  readonly directory?: string;
+  readonly directory?: string | undefined;
   /** The transport between members. Default: TCP on this member's URL in `members`. Another transport may define its own URL schemes. */
-  readonly transport?: Transport;
+  readonly transport?: Transport | undefined;
   /**
    * The URL at which this member listens for the others, such as `tcp://0.0.0.0:7001` in a container. They still dial its URL in
    * `members`, and check its certificate against that one. Beyond loopback it needs `peerTls`, `peerCurve` or `insecure`. Default:
    * its URL in `members`.
    */
-  readonly listenUrl?: string;
+  readonly listenUrl?: string | undefined;
   /** Where the member keeps its data. Default: files in `directory`. */
-  readonly storage?: Storage;
+  readonly storage?: Storage | undefined;
   /** The URL at which clients (`connect`) reach this member, such as `tcp://127.0.0.1:8001`. Default: no listener for clients. */
-  readonly clientUrl?: string;
+  readonly clientUrl?: string | undefined;
   /**
    * TLS between members; `certFile`, `keyFile` and `trustedCaFile` are required. The certificate must be valid for the host of
    * this member's URL. Default: no TLS.
    */
-  readonly peerTls?: TlsOptions;
+  readonly peerTls?: TlsOptions | undefined;
   /** If set, members communicate over ZeroMQ with CURVE encryption instead of TCP. Default: not set. */
-  readonly peerCurve?: CurveOptions;
+  readonly peerCurve?: CurveOptions | undefined;
   /** TLS at `clientUrl`. With `trustedCaFile`, clients need a certificate too. Default: none. */
-  readonly clientTls?: TlsOptions;
+  readonly clientTls?: TlsOptions | undefined;
   /** The clock, timers and random source. Default `nodeHost()`. */
-  readonly host?: Host;
+  readonly host?: Host | undefined;
   /**
    * If false, no flag of V8 is set and no garbage collection is requested. Large commands then cost more CPU time and memory, garbage counts
    * against a state machine without `memoryUse`, and a received snapshot is not checked against the free memory. Default true.
    */
-  readonly forceCollections?: boolean;
+  readonly forceCollections?: boolean | undefined;
 }
 
 /** The options of {@link openMember} for a member whose state is plain data (`state`) instead of a state machine. */

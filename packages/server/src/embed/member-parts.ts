@@ -19,7 +19,7 @@ import { listedProtocol } from '../parts/listed-protocol.ts';
 
 /** The options from which members and nodes alike make their parts. Only a node has `electionTimeoutMs`. */
 export type PartOptions = Omit<ResolvedOptions, 'state' | 'stateMachine' | 'compareStatesEvery'> & {
-  readonly electionTimeoutMs?: number;
+  readonly electionTimeoutMs?: number | undefined;
 };
 
 interface PeerParts {

@@ -44,9 +44,12 @@ export interface StateMember<State, Command, Reply, Event extends object = objec
 /** The type of the member of a state, as in `MemberOf<typeof counter>`. */
 export type MemberOf<Definition> =
   Definition extends portable.StateDefinition<infer State, infer Command, infer Reply, infer Event>
-    ? StateMember<State, Command, Reply, Event> & portable.QueryCalls<portable.QueriesOf<Definition>>
+    ? StateMember<State, Command, Reply, Event> & portable.QueryCalls<portable.QueriesOf<Definition>, Event>
     : never;
 
+// The compiler explains a mistake by the last overload, so that is the usual one.
+/** Opens a member with a state machine, whose commands and replies are bytes. */
+export async function openMember<M = never>(given: WithParts<MemberOptions<M>>): Promise<Member>;
 /**
  * Opens a member: recovers its directory, applies the committed commands, and connects to the other members. Resolves without
  * waiting for a leader; commands wait until there is one. Rejects with an error whose `code` names the cause, such as `E_USAGE`
@@ -73,9 +76,7 @@ export async function openMember<
   Q extends portable.Queries<State> = portable.Queries<State>,
 >(
   given: WithParts<StateMemberOptions<State, Command, Reply, M, Event, Q>>,
-): Promise<StateMember<State, Command, Reply, Event> & portable.QueryCalls<Q>>;
-/** Opens a member with a state machine, whose commands and replies are bytes. */
-export async function openMember<M = never>(given: WithParts<MemberOptions<M>>): Promise<Member>;
+): Promise<StateMember<State, Command, Reply, Event> & portable.QueryCalls<Q, Event>>;
 export async function openMember(given: object): Promise<object> {
   const options = resolveServerOptions(given);
   const { host = nodeHost(), codec: _, ...others } = options;

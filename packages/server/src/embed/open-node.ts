@@ -27,12 +27,12 @@ export interface NodeOptions<Kinds extends portable.Machines, M = never, Records
     SpaceOptions<Records, Kinds>,
     Pick<MemberOptions<M>, AsForMembers> {
   /** Where the node keeps the data of all its groups. Default: files in `directory`. */
-  readonly storage?: SharedStorage;
+  readonly storage?: SharedStorage | undefined;
   /**
    * The node's machine within its zone, which tells the placer which nodes fail together. Set it in a container, whose host name is its
    * own. Default: the host name.
    */
-  readonly machine?: string;
+  readonly machine?: string | undefined;
 }
 
 /** A running node: the one of `@quorate/shards`, with backups of groups and spaces. */

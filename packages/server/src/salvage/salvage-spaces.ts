@@ -22,7 +22,7 @@ export interface SalvageOptions {
    */
   readonly core?: Pick<CoreKind<never>, 'protocol' | 'abilities'> | undefined;
   /** Whether to write a backup in which the ranges that no survivor has are empty. Default: false. */
-  readonly acceptLostRanges?: boolean;
+  readonly acceptLostRanges?: boolean | undefined;
 }
 
 const rules = {

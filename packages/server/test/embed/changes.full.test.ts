@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, expectTypeOf, onTestFinished, test } from 'vitest';
 import { connect, defineState, inspectBackup, openMember, restoreBackup } from '../../src/index.ts';
-import type { Output } from '../../src/index.ts';
+import type { Output, Subscription } from '../../src/index.ts';
 import { freePorts } from '../fixtures/member.ts';
 
 const queue = defineState({
@@ -59,7 +59,7 @@ test('the examples of the guide work over TCP and files', async () => {
       }
     });
   })();
-  expectTypeOf(client.watch((state) => state.jobs)).toEqualTypeOf<AsyncIterableIterator<string[]>>();
+  expectTypeOf(client.watch((state) => state.jobs)).toEqualTypeOf<Subscription<string[]>>();
 
   for (const job of ['a', 'a']) await client.execute({ type: 'push', job });
   await expect.poll(() => lines, { timeout: 20_000 }).toContain('2 jobs are done');
@@ -67,6 +67,55 @@ test('the examples of the guide work over TCP and files', async () => {
   stop.abort();
   await Promise.all([watching, listening, member.close(), leading]);
   expect(lines.filter((line) => /^sent a with \d+$/u.test(line))).toHaveLength(2);
+});
+
+test('a member resumes where a client has stopped, but not after a restore', async () => {
+  const { folder, options } = await setUp();
+  await using member = await openMember(options);
+  await using client = connect(options.clientUrl, { state: queue });
+  const stops = [new AbortController(), new AbortController()] as const;
+  const [{ signal: first }, { signal }] = stops;
+  const lines: string[] = [];
+  const log = (line: string): void => {
+    if (lines.push(line) > 1) stops[lines.length - 2]?.abort();
+    if (lines.length === 1) for (const job of ['a', 'b']) void member.execute({ type: 'push', job });
+  };
+  let after: string | undefined;
+  for await (const item of client.follow((state) => state.jobs, { signal: first })) {
+    log(item.event === undefined ? `${item.value.length} jobs wait` : `${item.event.pushed} was pushed`);
+    after = item.position;
+  }
+  for await (const { event } of member.events({ after, signal })) log(`${event.pushed} was pushed`);
+  expect(lines).toEqual(['0 jobs wait', 'a was pushed', 'b was pushed']);
+
+  await member.backup(join(folder, 'backup'));
+  await member.close();
+  const restored = { ...options, directory: join(folder, 'restored') };
+  await restoreBackup(join(folder, 'backup'), restored);
+  await using next = await openMember(restored);
+  for (let i = 0; i < 10; i++) await next.execute({ type: 'push', job: 'c' });
+  await expect(next.events({ after }).next()).rejects.toMatchObject({ code: 'E_COMPACTED' });
+});
+
+test('a timer in a backup runs in the restored cluster', async () => {
+  const sale = defineState({
+    name: 'sale',
+    initial: { isOpen: false, opensMs: null as number | null },
+    mutations: {
+      plan: (state, { atMs }: { atMs: number }) => void (state.opensMs = atMs),
+      open: (state) => void Object.assign(state, { isOpen: true, opensMs: null }),
+    },
+    timers: { open: (state) => state.opensMs },
+  });
+  const { folder, options } = await setUp();
+  await using old = await openMember({ ...options, state: { ...sale, timers: {} } });
+  await old.execute({ type: 'plan', atMs: Date.now() });
+  await old.backup(join(folder, 'backup'));
+  await old.close();
+  const restored = { ...options, state: sale, directory: join(folder, 'restored') };
+  await restoreBackup(join(folder, 'backup'), restored);
+  await using member = await openMember(restored);
+  await expect.poll(() => member.read((state) => state.isOpen), { timeout: 20_000 }).toBe(true);
 });
 
 test('after a restore with another key order, history is not delivered and the token continues from the backup', async () => {

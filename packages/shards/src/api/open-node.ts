@@ -23,9 +23,9 @@ import type { SpaceCalls } from './space-calls.ts';
 /** The options that a node has for its spaces. It needs `records`, `machines` or both. */
 export interface SpaceOptions<Records extends RecordKinds, Kinds extends groups.Machines> extends Partial<ShardOptions> {
   /** The kinds of records that this node can hold and call. It gets no partitions of others. Default: none. */
-  readonly records?: Records;
+  readonly records?: Records | undefined;
   /** The kinds of groups that this node can run besides. Default: none. */
-  readonly machines?: Kinds;
+  readonly machines?: Kinds | undefined;
   /**
    * Keeps this node's records on disk, such as `rocksdb()` of `@quorate/engine-rocksdb`. Nodes with and without it may be mixed, but once a
    * node has had it, opening that node without it fails with `E_ENGINE`. Default: the records are in memory.

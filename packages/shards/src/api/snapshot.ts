@@ -20,7 +20,7 @@ import type { StepOwner } from './steps.ts';
 /** The options of `snapshot`. `timeoutMs` (default 30 000, or 30 election timeouts if that is longer) and `signal` are for taking it. */
 export interface SnapshotOptions extends CallOptions {
   /** The snapshot expires once nothing has been read from it for so long. Default: 300 000. */
-  readonly idleTimeoutMs?: number;
+  readonly idleTimeoutMs?: number | undefined;
 }
 
 /**

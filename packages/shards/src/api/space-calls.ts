@@ -25,11 +25,11 @@ export interface CreateSpaceOptions<Kind extends string = string> extends CallOp
   /** The key of the space's kind of record in the option `records`. */
   readonly records: Kind;
   /** Where the replicas of each partition should be. Default: `{}`. */
-  readonly placement?: Placement;
+  readonly placement?: Placement | undefined;
   /** Plain data of up to 65 536 characters that every node can read without a call, such as a schema. Default: null. */
   readonly settings?: unknown;
   /** True to reject with `E_SPACE_EXISTS` if the space exists. Default: false. */
-  readonly exclusive?: boolean;
+  readonly exclusive?: boolean | undefined;
 }
 
 /** The calls for spaces, which work at any node. Those that manage spaces need a quorum of the directory, and time out after 30 000 ms. */

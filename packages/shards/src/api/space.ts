@@ -32,7 +32,7 @@ export interface SpaceUpdate {
 /** The options of `Space.update`. */
 export interface UpdateOptions extends CallOptions {
   /** The revision that the space must have. Otherwise the call rejects with `E_CONFLICT`. Default: any. */
-  readonly ifRevision?: number;
+  readonly ifRevision?: number | undefined;
 }
 
 /**

@@ -2,7 +2,7 @@ import { at } from '@quorate/interface';
 import type { Config, CoreKind, JournalBatch, MemberId, StateMachine } from '@quorate/interface';
 import { createReplica, defaultReplicaLimits } from '@quorate/replica';
 import { checkWakeUps } from '@quorate/replica/internal';
-import type { Replica, ReplicaEvent, ReplicaOptions } from '@quorate/replica';
+import type { Replica, ReplicaEvent, ReplicaLimits, ReplicaOptions } from '@quorate/replica';
 import { boundedMemory } from '../invariants/bounded-memory.ts';
 import { failStop } from '../invariants/fail-stop.ts';
 import { groupInvariants } from '../invariants/group-invariants.ts';
@@ -110,7 +110,7 @@ export class SimGroup {
       },
     });
     checkWakeUps(replica);
-    const check = boundedMemory(ledger, { ...defaultReplicaLimits, ...options.limits });
+    const check = boundedMemory(ledger, { ...defaultReplicaLimits, ...(options.limits as Partial<ReplicaLimits>) });
     const checkQueues = (): void => check(record, replica.queues());
     if (ledger === this.ledger) this.starts.set(options.self, { machine, stateMachine: options.stateMachine, checkQueues });
     return replica;

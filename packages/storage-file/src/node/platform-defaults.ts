@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import type { FileStorageOptions, GivenOptions } from '../options.ts';
+import type { FileStorageOptions, GivenFileOptions } from '../options.ts';
 import { nodeDisk } from './node-disk.ts';
 
 // Bundlers for browsers replace this file with `browser/platform-defaults.ts`, because of the field `browser` in package.json.
@@ -8,7 +8,7 @@ import { nodeDisk } from './node-disk.ts';
 const maxDelayMs = 2 ** 31 - 1;
 
 /** Returns the disk and the host of this machine, for a storage that is not given any. */
-export function platformDefaults(given: GivenOptions | undefined): Partial<FileStorageOptions> {
+export function platformDefaults(given: GivenFileOptions | undefined): Partial<FileStorageOptions> {
   const host = { endOfTurn: (run: () => void) => void setImmediate(run), monotonicMs: () => performance.now(), at };
   if (given?.disk) return { host };
   const report = given?.report ?? ((text: string) => process.emitWarning(text, 'QuorateWarning'));

@@ -13,7 +13,7 @@ import { FileStorage } from '../file-storage.ts';
 import type { Done } from '../io/whole-file.ts';
 import type { JournalContext } from '../journal/segment.ts';
 import { resolveFileStorageOptions } from '../options.ts';
-import type { FileStorageOptions, GivenOptions } from '../options.ts';
+import type { FileStorageOptions, GivenFileOptions } from '../options.ts';
 import type { ScrubTarget } from '../scrub/scrub.ts';
 import { DirectoryJournal, ReplicaJournal } from './replica-journal.ts';
 import { SnapshotFolders } from './snapshot-folders.ts';
@@ -31,7 +31,7 @@ import { directoryMember } from './shared-state.ts';
  * const storage = fileSharedStorage({ directory: './n1.quorate' });
  * ```
  */
-export function fileSharedStorage(options: GivenOptions): SharedStorage {
+export function fileSharedStorage(options: GivenFileOptions): SharedStorage {
   return new FileSharedStorage(resolveFileStorageOptions(options, 'fileSharedStorage'));
 }
 

@@ -84,8 +84,8 @@ export type StateTestCluster<
   Opened = unknown,
   Q = unknown,
 > = TestCluster<
-  StateMember<State, Command, Reply, Event> & QueryCalls<Q> & BackupOf<Opened>,
-  StateClient<State, Command, Reply, Event> & QueryCalls<Q, ReadOptions>,
+  StateMember<State, Command, Reply, Event> & QueryCalls<Q, Event> & BackupOf<Opened>,
+  StateClient<State, Command, Reply, Event> & QueryCalls<Q, Event, ReadOptions>,
   MemberName<Size>,
   Omit<TestMemberOptions, 'core' | 'codec'> & { readonly state?: StateDefinition<object, unknown, unknown> }
 > & {

@@ -14,31 +14,31 @@ export interface TestMemberOptions<M = never> extends Omit<
   (typeof supplied)[number] | 'stateMachine' | 'core' | 'onEvent' | 'onFailure'
 > {
   /** The consensus protocol. Default `raft()`. */
-  readonly core?: CoreKind<M>;
+  readonly core?: CoreKind<M> | undefined;
   /** Receives the events of all members, such as role changes and log lines. */
-  readonly onEvent?: (event: ReplicaEvent, name: string) => void;
+  readonly onEvent?: ((event: ReplicaEvent, name: string) => void) | undefined;
   /** Called when a member has failed, for example because its state machine threw. Default: `close` rejects with the first failure. */
-  readonly onFailure?: (failure: Failure, name: string) => void;
+  readonly onFailure?: ((failure: Failure, name: string) => void) | undefined;
 }
 
 /** The options of `testCluster`, besides `state` or `stateMachine`. */
 export interface TestClusterOptions<Started, Size extends number = 3, M = never, Opened = unknown> extends TestMemberOptions<M> {
   /** The number of members, from 1 to 9. They are called `n1`, `n2` and so on. Default 3. */
-  readonly size?: Size;
+  readonly size?: Size | undefined;
   /** Determines the timing of elections, messages and disks, and what a crash loses. Default 1. */
-  readonly seed?: number;
+  readonly seed?: number | undefined;
   /**
    * The virtual time for which each call of a plain state's functions blocks its member: one time for all calls, or times by `type`, as in
    * `{ book: 40 }`. Functions without a type go by `command`, `selector` and `listener`. Default: calls take no time.
    */
   readonly callMs?: number | Readonly<Record<string, number>> | undefined;
   /** Called after each start of a member, also after a restart: the place for `whileLeader` and watchers. It is not awaited. */
-  readonly onStart?: (member: Started) => void;
+  readonly onStart?: ((member: Started) => void) | undefined;
   /**
    * Opens each member. With `openMember` of `@quorate/server`, members have `backup`, whose real I/O makes runs vary. Default: `openMember`
    * of `@quorate/member`.
    */
-  readonly open?: (options: never) => Promise<Opened>;
+  readonly open?: ((options: never) => Promise<Opened>) | undefined;
 }
 
 /** The options of one member as they are checked here. `openMember` checks the others. */

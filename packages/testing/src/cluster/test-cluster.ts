@@ -41,7 +41,7 @@ export async function testCluster<
   Q extends Queries<State> = Queries<State>,
 >(
   options: { readonly state: StateDefinition<State, Command, Reply, Event, Q> } & TestClusterOptions<
-    NoInfer<Named<StateMember<State, Command, Reply, Event> & QueryCalls<Q>, MemberName<Size>>>,
+    NoInfer<Named<StateMember<State, Command, Reply, Event> & QueryCalls<Q, Event>, MemberName<Size>>>,
     Size,
     M,
     Opened

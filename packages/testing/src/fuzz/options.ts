@@ -74,34 +74,33 @@ export interface FuzzOptions<State, Command, Reply> {
    * Returns a client's next query, such as `{ type: 'size' }`, or bytes for a state machine. The query runs on the committed state, and must
    * return a result or refuse with an `Error` of its own. Queries are not among the calls that `history` gets. Default: none.
    */
-  readonly read?: (random: Random, client: FuzzClient<Command, Reply>) => object;
+  readonly read?: ((random: Random, client: FuzzClient<Command, Reply>) => object) | undefined;
   /** The share of calls that are queries, from 0 to 1. Default: 0.5 if there is a `read`. */
-  readonly readShare?: number;
+  readonly readShare?: number | undefined;
   /** Checks the state after each command. */
-  readonly invariant?: (
-    state: State,
-    last: { readonly command: Command; readonly reply: Reply; readonly stamp: Stamp },
-  ) => boolean | void;
+  readonly invariant?:
+    | ((state: State, last: { readonly command: Command; readonly reply: Reply; readonly stamp: Stamp }) => boolean | void)
+    | undefined;
   /** Checks the calls of all clients, in the order of their starts, and the final state, at the end of each run. */
-  readonly history?: (calls: readonly FuzzCall<Command, Reply>[], state: State) => boolean | void;
+  readonly history?: ((calls: readonly FuzzCall<Command, Reply>[], state: State) => boolean | void) | undefined;
   /** The number of runs. Default 6. */
-  readonly seeds?: number;
+  readonly seeds?: number | undefined;
   /** The seed of the first run. Default 1. */
-  readonly firstSeed?: number;
+  readonly firstSeed?: number | undefined;
   /** The virtual seconds in which each run sends commands and injects faults. Default 4. */
-  readonly seconds?: number;
+  readonly seconds?: number | undefined;
   /** The protocols, which take turns from seed to seed. Default: Raft, Multi-Paxos and ZAB. */
-  readonly protocols?: readonly ('raft' | 'multi-paxos' | 'zab' | FuzzProtocol)[];
+  readonly protocols?: readonly ('raft' | 'multi-paxos' | 'zab' | FuzzProtocol)[] | undefined;
   /** Creates a member's storage at each of its starts. It must keep its data on the given `disk`. Default: the file storage. */
-  readonly storage?: (context: AssemblyContext) => Storage;
+  readonly storage?: ((context: AssemblyContext) => Storage) | undefined;
   /** Whether the disks follow the rules of Windows. Default: in some seeds with the file storage, and never with your own `storage`. */
-  readonly windowsRules?: boolean;
+  readonly windowsRules?: boolean | undefined;
   /** The kinds of faults to leave out. Default: none. */
-  readonly skipFaults?: readonly FaultKind[];
+  readonly skipFaults?: readonly FaultKind[] | undefined;
   /** The maximum number of runs to spend on shrinking a failure. Default 400. */
-  readonly shrinkRuns?: number;
+  readonly shrinkRuns?: number | undefined;
   /** Runs only the shrunk failure whose message contains this text. Default: all seeds run. */
-  readonly replay?: string;
+  readonly replay?: string | undefined;
 }
 
 /** The argument of `fuzz` for a plain state. */

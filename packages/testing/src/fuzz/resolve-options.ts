@@ -1,5 +1,6 @@
 import { resolveOptions } from '@quorate/interface';
 import type { CoreKind, OptionTable, OptionTest } from '@quorate/interface';
+import type { WithDefaults } from '@quorate/runtime/internal';
 import type { StateDefinition } from '@quorate/member';
 import { resolveDefinition } from '@quorate/member/internal';
 import { faultKinds } from '@quorate/simulator';
@@ -15,7 +16,7 @@ type Given = FuzzOptions<unknown, unknown, unknown> & {
 
 /** The options of `fuzz` with their defaults. */
 export type ResolvedFuzzOptions = Given &
-  Required<Pick<Given, 'seeds' | 'firstSeed' | 'seconds' | 'protocols' | 'skipFaults' | 'shrinkRuns'>>;
+  WithDefaults<Pick<Given, 'seeds' | 'firstSeed' | 'seconds' | 'protocols' | 'skipFaults' | 'shrinkRuns'>>;
 
 const builtInNames = builtInProtocols.map(({ name }) => name);
 

@@ -33,15 +33,15 @@ export interface TestNodesOptions<Node, Size extends number = 3, M = never> {
    */
   readonly open: (parts: TestNodeParts) => Promise<Node>;
   /** The number of nodes, from 1 to 9. They are called `n1`, `n2` and so on. Default 3. */
-  readonly size?: Size;
+  readonly size?: Size | undefined;
   /** The regions, which the nodes get in turn: with three, `n1` and `n4` are in the first. Default: all nodes are in `default`. */
-  readonly regions?: readonly string[];
+  readonly regions?: readonly string[] | undefined;
   /** The milliseconds that a round trip takes longer between two regions than within one. Default 0. */
-  readonly roundTripMs?: number;
+  readonly roundTripMs?: number | undefined;
   /** The consensus protocol. Default `raft()`. */
-  readonly core?: CoreKind<M>;
+  readonly core?: CoreKind<M> | undefined;
   /** Determines the timing of elections, messages and disks, and what a crash loses. Default 1. */
-  readonly seed?: number;
+  readonly seed?: number | undefined;
   /**
    * The virtual time for which each call of a plain state's functions blocks its node: one time for all calls, or times by `type`, as in
    * `{ book: 40 }`. Functions without a type go by `command`, `selector` and `listener`. Default: calls take no time.

@@ -1,5 +1,6 @@
 import { at, resolveOptions } from '@quorate/interface';
 import type { CoreKind, OptionTable } from '@quorate/interface';
+import type { WithDefaults } from '@quorate/runtime/internal';
 import { closable } from '@quorate/member/internal';
 import { raft } from '@quorate/raft';
 import { createRandomSource } from '@quorate/simulator';
@@ -14,7 +15,7 @@ import { randomOf } from '../fuzz/random.ts';
 import { NodeMachine } from './node-machine.ts';
 import type { TestNodes, TestNodesOptions } from './node-types.ts';
 
-type Resolved = Required<Omit<TestNodesOptions<Program, number>, 'core'>> & { readonly core: CoreKind<never> | undefined };
+type Resolved = WithDefaults<Omit<TestNodesOptions<Program, number>, 'core'>> & { readonly core: CoreKind<never> | undefined };
 
 const table: OptionTable<Resolved> = {
   of: 'testNodes',

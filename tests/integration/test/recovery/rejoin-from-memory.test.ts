@@ -110,3 +110,37 @@ test('a kept medium restarts under its id', () =>
     await (await cluster.openFounder('n3', kept())).ready();
     expect([idOf(cluster, 'n3'), cluster.at('n3').status().repairs]).toEqual([id, undefined]);
   }));
+
+test.each(protocols)('%s: restarts at random moments of writes and cuts lose no acknowledged write', (_name, core) =>
+  withMembers(core, async (cluster) => {
+    const names = ['n1', 'n2', 'n3'];
+    const random = randomOf(_name.length);
+    const pick = () => names[Math.floor(random() * 3)] ?? '';
+    await cluster.found(() => inMemory(cluster));
+    const [totals, run] = [[1], { isOver: false }];
+    const writes = (async () => {
+      for (; !run.isOver; await cluster.pass(random() * 200)) {
+        const [result] = await Promise.allSettled([cluster.at(pick()).execute(1)]);
+        if (result.status === 'fulfilled') totals.push(result.value);
+      }
+    })();
+    for (let round = 0; round < 12; round++) {
+      const [name, other] = [pick(), pick()];
+      await cluster.pass(random() * 1000);
+      await cluster.at(name).close({ timeoutMs: round % 2 === 0 ? 1 : 8000 });
+      cluster.connect('cut', other);
+      const healed = cluster.pass(random() * 900).then(() => cluster.connect('heal', other));
+      await (await cluster.openFounder(name, inMemory(cluster))).ready();
+      await healed;
+    }
+    run.isOver = true;
+    await writes;
+    // A lost write would give a later one the same total, or a lower one.
+    expect(totals).toEqual([...new Set(totals)].toSorted((a, b) => a - b));
+    expect(totals.length).toBeGreaterThan(30);
+  }),
+);
+
+function randomOf(seed: number): () => number {
+  return () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
+}

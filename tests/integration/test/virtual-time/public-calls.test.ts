@@ -82,6 +82,7 @@ test('every call of a member with a plain state and of its client works in virtu
     status: () => expect(client.status()).toBeTypeOf('object'),
     watch: () => watches(client),
     events: () => receives(client),
+    follow: async () => expect((await client.follow(total).next()).value).toMatchObject({ value: await client.read(total) }),
     close: () => closes(client, () => client.read(total)),
   });
   await walk(member, {
@@ -91,6 +92,7 @@ test('every call of a member with a plain state and of its client works in virtu
     read: async () => expect(await member.read(total)).toBe(3),
     watch: () => watches(member),
     events: () => receives(member),
+    follow: async () => expect((await member.follow(total).next()).value).toMatchObject({ value: await member.read(total) }),
     async subscribe() {
       const heard: unknown[] = [];
       const unsubscribe = member.subscribe((events) => heard.push(...events));

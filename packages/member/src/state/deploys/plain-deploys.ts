@@ -4,6 +4,7 @@ import type { CurrentState } from '../current-state.ts';
 import type { Definition } from '../shape/program-initial.ts';
 import type { PatchedState } from '../mutations/patched-state.ts';
 import type { StateDefinition } from '../state-definition.ts';
+import type { Timers } from '../timers.ts';
 import { trialOf } from '../upgrades/trial-of.ts';
 import { tryUpgrade } from '../upgrades/try-upgrade.ts';
 import { CommandChecks } from './command-checks.ts';
@@ -36,6 +37,7 @@ export function plainDeploys<State extends object>(
   >,
   current: CurrentState<State>,
   patches: PatchedState,
+  timers: Timers<State> | undefined,
 ): PlainDeploys {
   let context: ApplicationContext | undefined;
   const rules = new StateRules(definition, () => context);
@@ -45,6 +47,7 @@ export function plainDeploys<State extends object>(
     patches,
     shape: current.shape,
     storedReply,
+    failingTimers: () => timers?.failing() ?? [],
     refusalReply: ({ code, text }) => encodeAnswer({ error: text, refusal: { code } }),
     commandTypes: checks.types && [...checks.types],
     callTypes: [...(checks.types ?? []), ...Object.keys(definition.queries ?? {})],

@@ -1,4 +1,4 @@
-import { decodeText, encodeText } from '@quorate/interface';
+import { decodeText, encodeText, invariant } from '@quorate/interface';
 import type { ApplySink, SnapshotReader, SnapshotSink, Stamp } from '@quorate/interface';
 import type { CallLimit, FrozenHash, Patches, RefusalReason } from '@quorate/replica/internal';
 import type { CurrentState } from '../current-state.ts';
@@ -104,10 +104,10 @@ export class PatchedState implements Patches {
     this.#refusal = reason;
   }
 
-  /** Returns the patch of a command, or undefined if no chain is open. */
-  prepare(given: Uint8Array, stamp: Stamp): Uint8Array | undefined {
+  /** Returns the patch of a command. */
+  prepare(given: Uint8Array, stamp: Stamp): Uint8Array {
     const [chain, base] = [this.#chain, this.#baseAt(stamp.ordinal)];
-    if (chain === undefined) return undefined;
+    invariant(chain !== undefined, 'a patch is made only in an open chain');
     if (this.#refusal !== undefined || isPreludeCommand(given)) return chain.skip(this.#refusal, base);
     const parsed: unknown = JSON.parse(decodeText(given) ?? '');
     const command = this.#definition.prepare === undefined ? parsed : this.#definition.prepare(parsed);

@@ -1,4 +1,4 @@
-import { at } from '@quorate/interface';
+import { at, decodeText } from '@quorate/interface';
 import type { ConsensusError, Stamp, StateMachine } from '@quorate/interface';
 import { drawKinds, mutationError } from '@quorate/simulator/internal';
 import type { Observer, PlannedCall, SimulationContext, Workload } from '@quorate/simulator';
@@ -54,6 +54,7 @@ export class FuzzRun implements Workload {
   private readonly options: ResolvedFuzzOptions;
   private readonly senders: Clients;
   private readonly byId = new Map<number, CommandRecord>();
+  private readonly timerCalls = new Map<string | undefined, object>();
   private readonly byClient: FuzzCall<unknown, unknown>[][];
   private appliedIndex = 0;
   private position = 0;
@@ -119,7 +120,7 @@ export class FuzzRun implements Workload {
       ...numberedMachine(
         machine,
         (id, command, stamp) => this.guarded(() => this.applying(id, command, stamp)),
-        (id, run) => this.preparing(id, run),
+        (id, command, run) => (id === leaderTask ? this.preparingTimer(command, run) : this.preparing(id, run)),
       ),
       stateHash: () => this.guarded(hash) ?? 0,
     };
@@ -172,12 +173,25 @@ export class FuzzRun implements Workload {
     return this.subject.hasMutations && random !== undefined ? withMathRandom(random, run) : run();
   }
 
+  /** The patch of a timer does not say which mutation has made it. */
+  private preparingTimer(command: Uint8Array, run: () => Uint8Array): Uint8Array {
+    const patch = withMathRandom(
+      randomOf(this.scene.world.chance.stream(drawKinds.workload, leaderTask - this.timerCalls.size)),
+      run,
+    );
+    const { type } = this.subject.decodeCommand(command) as { readonly type: string };
+    this.timerCalls.set(decodeText(patch), { type });
+    return patch;
+  }
+
   /** Gives the model each command when the first member applies it. */
   private applying(id: number, command: Uint8Array, stamp: Stamp): void {
     if (stamp.index <= this.appliedIndex) return;
     this.appliedIndex = stamp.index;
-    if (id === leaderTask)
-      this.commands.push({ client: undefined, command: this.subject.decodeCommand(command), startMs: this.nowMs });
+    if (id === leaderTask) {
+      const sent = this.subject.hasMutations ? this.timerCalls.get(decodeText(command)) : this.subject.decodeCommand(command);
+      this.commands.push({ client: undefined, command: sent, startMs: this.nowMs });
+    }
     const record = id === leaderTask ? this.commands.at(-1) : this.byId.get(id);
     if (record === undefined) throw new Finding('true-replies', `entry ${stamp.index} holds a command that no client sent`);
     if (record.position !== undefined)

@@ -28,7 +28,7 @@ function numberOf(bytes: Uint8Array): number {
 export function numberedMachine(
   machine: StateMachine,
   applying: (id: number, command: Uint8Array, stamp: Stamp) => void,
-  preparing: (id: number, run: () => Uint8Array) => Uint8Array,
+  preparing: (id: number, command: Uint8Array, run: () => Uint8Array) => Uint8Array,
 ): StateMachine {
   invariant(machine.durable === undefined, 'a state on disk must be given as one of EngineCopies');
   const prepare = machine.prepare?.bind(machine);
@@ -50,7 +50,8 @@ export function numberedMachine(
       prepare(bytes, stamp) {
         const id = numberOf(bytes);
         if (id === noop) return bytes;
-        const prepared = preparing(id, () => prepare(bytes.subarray(headBytes), stamp));
+        const command = bytes.subarray(headBytes);
+        const prepared = preparing(id, command, () => prepare(command, stamp));
         return numbered(id, prepared);
       },
     }),

@@ -10,9 +10,9 @@ export interface ShrinkOptions {
   /** The maximum number of runs. */
   readonly mostRuns: number;
   /** The virtual time of the violation, if known. Later faults cannot have caused it, and are dropped first. */
-  readonly failedAtMs?: number;
+  readonly failedAtMs?: number | undefined;
   /** Called after each run. */
-  readonly onRun?: (step: ShrinkStep) => void;
+  readonly onRun?: ((step: ShrinkStep) => void) | undefined;
 }
 
 /** The state of a shrinker after a run. */
