@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-const examples = ['accounts', 'counter', 'map', 'rate-limiter', 'watcher', 'worker'];
+const examples = ['accounts', 'counter', 'flags', 'map', 'rate-limiter', 'watcher', 'worker'];
 const [example = '', ...flags] = process.argv.slice(2);
 if (!examples.includes(example)) {
   console.error(`Name an example: ${examples.join(', ')}.`);

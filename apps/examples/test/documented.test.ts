@@ -2,7 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const folder = new URL('../', import.meta.url);
-const pages = ['embedding', 'spaces'].map((name) => readFileSync(new URL(`../../docs/guides/${name}.md`, folder), 'utf8'));
+const pages = ['embedding', 'feature-flags', 'spaces'].map((name) =>
+  readFileSync(new URL(`../../docs/guides/${name}.md`, folder), 'utf8'),
+);
 // demo.mjs is not an example: "npm run demo" starts it. A service imports parts.config.mjs.
 const programs = readdirSync(folder).filter((file) => file.endsWith('.mjs') && !['demo.mjs', 'parts.config.mjs'].includes(file));
 

@@ -12,8 +12,8 @@ export interface Running {
   /** Resolves with the match once the output contains the pattern. */
   waitFor(pattern: RegExp): Promise<RegExpExecArray>;
   type(line: string): void;
-  /** Sends the signal of Ctrl-C to all processes, as a terminal does. */
-  interrupt(): void;
+  /** Sends the signal of Ctrl-C to all processes, as a terminal does, or another one. */
+  interrupt(signal?: NodeJS.Signals): void;
   /** Resolves with the exit code. */
   readonly ended: Promise<number | null>;
 }
@@ -25,7 +25,7 @@ export async function copyOfExamples(): Promise<string> {
   const parent = inBundledCopy(join(examples, '.cache'));
   mkdirSync(parent, { recursive: true });
   const folder = mkdtempSync(join(parent, 'run-'));
-  const port = await freeRange([1, 2, 3, 11, 12, 13, 21, 22, 23]);
+  const port = await freeRange([1, 2, 3, 11, 12, 13, 21, 22, 23, 81, 82, 83]);
   for (const file of readdirSync(examples).filter((name) => name.endsWith('.mjs'))) {
     const text = readFileSync(join(examples, file), 'utf8');
     writeFileSync(
@@ -61,8 +61,8 @@ export function run(folder: string, program: string, ...words: readonly string[]
         void closed.then(() => reject(new Error(`${program} ended without ${String(pattern)}: ${text}`)));
       }),
     type: (line) => void child.stdin.write(`${line}\n`),
-    interrupt: () => {
-      if (child.exitCode === null && child.pid !== undefined) process.kill(-child.pid, 'SIGINT');
+    interrupt: (signal = 'SIGINT') => {
+      if (child.exitCode === null && child.signalCode === null && child.pid !== undefined) process.kill(-child.pid, signal);
     },
     ended: closed.then(([code]) => code),
   };
