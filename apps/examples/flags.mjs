@@ -43,7 +43,7 @@ async function* messages(after, options) {
   try {
     if (after) for await (const item of member.events({ ...options, after })) yield format(item);
   } catch (error) {
-    if (error.code !== 'E_COMPACTED') throw error;
+    if (error.code !== 'E_COMPACTED' && error.code !== 'E_USAGE') throw error;
   }
   for await (const item of member.follow({ type: 'all' }, options)) yield format(item);
 }
@@ -61,7 +61,7 @@ async function stream(request, response) {
 
 async function post(request, response) {
   const { 'content-type': type, 'content-length': length } = request.headers;
-  if (type !== 'application/json' || !(length <= 1024)) return response.writeHead(400).end('Send up to 1 KiB of JSON.');
+  if (!type?.startsWith('application/json') || !(length <= 1024)) return response.writeHead(400).end('Send up to 1 KiB of JSON.');
   try {
     await member.execute({ ...(await json(request)), type: 'set' });
     response.writeHead(204).end();

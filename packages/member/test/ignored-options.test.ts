@@ -5,8 +5,8 @@ import { Cluster } from './fixtures/cluster.ts';
 
 test.each([{ after: 0 }, { after: 1, consistency: 'session' }])('events and watch refuse %o', async (options: object) => {
   const member = (await new Cluster({}, ['a']).start()).get('a');
-  expect(() => member.events(options)).toThrow(/no option "after". Remove it/u);
-  expect(() => member.watch((state) => state, options)).toThrow(/no option "after". Remove it/u);
+  expect(() => member.events(options)).toThrow(/^after must be the "position"/u);
+  expect(() => member.watch((state) => state, options)).toThrow(/unknown option.* "?after/u);
 });
 
 const refusal = (text: string): object => ({

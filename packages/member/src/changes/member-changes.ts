@@ -235,6 +235,7 @@ export class MemberChanges implements ReplicaObserver {
     return {
       clock: this.clock,
       freshness: this.freshness,
+      ended: this.ended,
       run: (work) => this.slices.run(() => (this.isStopped || !this.isReadable ? undefined : work())),
       states: (stop, level) => this.#states(stop, level === 'linearizable' ? () => this.#catchUp(stop) : passLocally),
     };

@@ -108,8 +108,13 @@ export class PollServer implements PollHandler {
     return this.#parts.hooks.progress().hasLeader ? undefined : noLeader;
   }
 
+  /** The deadline of a poll is not its caller's, so the client must get an error after which it tries again. */
   #catchUp(deadlineMs: number): Promise<ConsensusError | undefined> {
-    return new Promise((resolve) => this.#parts.replica.query(nothing, 'linearizable', deadlineMs, resolve));
+    return new Promise((resolve) =>
+      this.#parts.replica.query(nothing, 'linearizable', deadlineMs, (error) =>
+        resolve(error?.code === 'E_TIMEOUT' ? noLeader : error),
+      ),
+    );
   }
 
   #page({ after, bytes: wanted = 0 }: Extract<Poll, { for: 'events' }>): Uint8Array {

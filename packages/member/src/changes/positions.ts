@@ -40,7 +40,8 @@ export function parsePosition(after: unknown): Position | undefined {
 
 /** Returns the error that ends `events` if some of them can no longer be delivered. */
 export function gapError(after: Index): ConsensusError {
-  const causes = 'the consumer fell too far behind, or the state was replaced by a snapshot or a backup';
+  const causes =
+    'the consumer fell too far behind, the state was replaced by a snapshot or a backup, or the position is from another cluster';
   const text = `the events after entry ${after} are no longer available: ${causes}. Call follow() for a new value and the events after it, or call events() again and then read the state.`;
   return new ConsensusError('E_COMPACTED', text, 'not-applied');
 }

@@ -32,6 +32,7 @@ const idleFactor = 4;
 /** Limits work that is repeated after every change to a fifth of the time, so that it cannot crowd out the commands. */
 export class Throttle {
   readonly #clock: Clock;
+  readonly #due = new Condition();
   #notBeforeMs = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock) {
@@ -41,7 +42,13 @@ export class Throttle {
   /** Waits until the work may run again. A wait below the timers' resolution of a millisecond is added to the next. */
   async ready(stop: AbortSignal): Promise<void> {
     const waitMs = this.#notBeforeMs - this.#clock.monotonicMs();
-    if (waitMs >= 1) await sleep(this.#clock, waitMs, stop);
+    if (waitMs >= 1) await sleep(this.#clock, waitMs, stop, this.#due);
+  }
+
+  /** Ends all waits, because the work will not run again. */
+  release(): void {
+    this.#notBeforeMs = Number.NEGATIVE_INFINITY;
+    this.#due.notify();
   }
 
   run<T>(work: () => T): T {
@@ -53,9 +60,8 @@ export class Throttle {
   }
 }
 
-/** Waits for a time, or until `stop` is aborted. */
-export async function sleep(clock: Clock, ms: number, stop: AbortSignal): Promise<void> {
-  const due = new Condition();
+/** Waits for a time, or until `stop` is aborted or `due` is notified. */
+export async function sleep(clock: Clock, ms: number, stop: AbortSignal, due: Condition = new Condition()): Promise<void> {
   const timer = clock.at(clock.monotonicMs() + ms, () => due.notify());
   await due.wait(stop);
   timer.cancel();

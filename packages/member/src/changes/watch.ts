@@ -7,7 +7,7 @@ import { changeStream } from './change-stream.ts';
 import type { Pull, Subscription } from './change-stream.ts';
 import type { Freshness } from './freshness.ts';
 import { Throttle } from './waiting.ts';
-import type { Clock } from './waiting.ts';
+import type { Clock, Condition } from './waiting.ts';
 
 /**
  * Returns the current state at the first call. Later calls wait until it may have changed, and return undefined if it never will.
@@ -20,6 +20,8 @@ export interface StateSource {
   readonly freshness: Pick<Freshness, 'listen'>;
   /** Runs a selector when it is its turn. It resolves with undefined instead if the source has ended meanwhile. */
   run<T>(work: () => T): Promise<T | undefined>;
+  /** Notified when a member stops. */
+  readonly ended?: Condition;
   states(stop: AbortSignal, level: ReadLevel): NextState;
 }
 
@@ -52,6 +54,7 @@ export function watchSelection<Value>(
   const begin = (stop: AbortSignal): Pull<Value> => {
     const next = source.states(stop, level);
     const { throttle, textOf } = selectionOf(stop);
+    void source.ended?.wait(stop).then(() => (stop.aborted ? undefined : throttle.release()));
     let last: { readonly text: string | undefined } | undefined;
     return async () => {
       for (;;) {

@@ -74,7 +74,9 @@ type CallProblems<H> = {
 }[keyof H & string];
 
 /** Fails to compile if a definition has a value that is not JSON. */
-type OnlyJson<State, H, Q> = NoInfer<Refusing<'name', NotJson<State, 'initial'> | CallProblems<H> | CallProblems<Q>>>;
+type OnlyJson<State, H extends Readonly<Record<string, Handler>>, Q> = NoInfer<
+  Refusing<NotJson<State, 'initial'> | NotJson<EventOf<H>, 'an event'> | CallProblems<H> | CallProblems<Q>>
+>;
 
 const optionNames = (
   'name initial mutations commands queries timers prepare version minVersion initialVersion upgrade ' +

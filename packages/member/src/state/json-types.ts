@@ -42,5 +42,15 @@ type Problem<T, Depth extends number = 8> = [Depth] extends [never]
 /** The message for a type that is not JSON, or `never`. */
 export type NotJson<T, Name extends string> = `Not JSON: ${Name}${Problem<T> & string}`;
 
-/** An object with the field `Key` of the type `Message`, which no argument has, so that the compiler prints it. `unknown` without a message. */
-export type Refusing<Key extends string, Message> = [Message] extends [never] ? unknown : { readonly [Field in Key]: Message };
+/**
+ * `initial` if there is no message, and otherwise `any`. In a generic function the message is not known yet. The compiler then assumes the
+ * branch that is not `any`, and so accepts the definition. With `name` in that place, it would refuse every generic one.
+ */
+// oxlint-disable-next-line typescript/no-explicit-any -- as explained above
+type Verdict<Message> = [Message] extends [never] ? 'initial' : any;
+
+/** `any` takes both branches. */
+type CheckedKeys<Key> = Key extends 'initial' ? 'initial' : 'name';
+
+/** A type that a definition has only if there is no message. Otherwise its `name`, which is no object, fails with that message. */
+export type Refusing<Message> = { readonly [Key in CheckedKeys<Verdict<Message>>]: Message | object };

@@ -35,3 +35,8 @@ export function textOf(error: unknown): string {
   const location = /([^\s/\\(]+:\d+):\d+\)?$/mu.exec(error.stack?.slice(error.stack.indexOf('\n    at ')) ?? '')?.[1];
   return `${error.name}: ${error.message.replace(/\.$/u, '')}${location === undefined ? '' : ` (${location})`}.`;
 }
+
+/** For an error about the program's code, for which {@link textOf} would name one of our files. */
+export function withoutStack(error: Error): Error {
+  return Object.assign(error, { stack: '' });
+}

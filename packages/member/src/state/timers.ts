@@ -3,7 +3,7 @@ import type { Stamp, Tenure } from '@quorate/interface';
 import type { FailingTimer } from '@quorate/replica';
 import type { Answer } from './answers.ts';
 import { decodePatch } from './mutations/patches/patch-format.ts';
-import { textOf } from './plain-values.ts';
+import { textOf, withoutStack } from './plain-values.ts';
 import type { StateDefinition } from './state-definition.ts';
 
 /** What `Timers` uses of its state machine. */
@@ -148,7 +148,7 @@ function dueTime<State>({ dueOf }: Timer<State>, state: State): number {
   const dueMs = dueOf(state) ?? Infinity;
   if (typeof dueMs === 'number' && dueMs > -Infinity) return Math.ceil(dueMs);
   const got = typeof dueMs === 'number' ? String(dueMs) : describeValue(dueMs);
-  throw new TypeError(`a timer must return milliseconds since 1970, or undefined, but returned ${got}`);
+  throw withoutStack(new TypeError(`a timer must return milliseconds since 1970, or undefined, but returned ${got}`));
 }
 
 /** Returns the problems of the `timers` of a definition, as clauses for an error. `types` are those of its mutations, if they are known. */

@@ -1,6 +1,7 @@
 import { argumentError } from '@quorate/interface';
 import type { ConsensusError } from '@quorate/interface';
 import { invalidInputCode, isPromise } from '@quorate/runtime/internal';
+import { withoutStack } from './plain-values.ts';
 
 interface SchemaIssue {
   readonly message: string;
@@ -48,7 +49,7 @@ export function withInput<State, Input, Output, Others extends readonly unknown[
     if (isPromise(result)) {
       // The caller is told below. Unhandled, a rejection would end the process.
       result.then(undefined, () => undefined);
-      throw new TypeError('the schema of an input must be synchronous, but returned a promise');
+      throw withoutStack(new TypeError('the schema of an input must be synchronous, but returned a promise'));
     }
     if (result.issues !== undefined) throw invalidInput(result.issues);
     return run(state, result.value, ...others);
@@ -70,6 +71,5 @@ function invalidInput(found: readonly SchemaIssue[]): Error {
     }),
   }));
   const clauses = issues.slice(0, 3).map(({ message, path }) => (path.length === 0 ? message : `${path.join('.')}: ${message}`));
-  // The stack would name this file as the place of the mistake.
-  return Object.assign(new Error(clauses.join('; ')), { name: 'InvalidInput', code: invalidInputCode, issues, stack: '' });
+  return Object.assign(withoutStack(new Error(clauses.join('; '))), { name: 'InvalidInput', code: invalidInputCode, issues });
 }

@@ -11,12 +11,12 @@ function eventsAfter(code: 'E_TIMEOUT' | 'E_PERMISSION') {
     const failure = failures.pop();
     return failure ? Promise.reject(failure) : Promise.resolve(encodePollReply('{"index":2,"batches":[[2,[{"job":"a"}]]]}'));
   };
-  const clock = { monotonicMs: () => 0, at: (_atMs: number, run: () => void) => void queueMicrotask(run) };
+  const clock = { monotonicMs: () => 0, at: (_atMs: number, run: () => void) => (queueMicrotask(run), { cancel() {} }) };
   return new ClientChanges({ read }, { clock, poll, stallMs: 1000, isClosed: () => false } as never).events(undefined);
 }
 
 test('a subscription outlasts a poll that is dropped before its deadline', async () => {
-  expect((await eventsAfter('E_TIMEOUT').next()).value).toEqual({ index: 2, event: { job: 'a' } });
+  expect((await eventsAfter('E_TIMEOUT').next()).value).toEqual({ index: 2, event: { job: 'a' }, position: '-2-0' });
 });
 
 test('a subscription ends at a refusal that would be repeated', async () => {

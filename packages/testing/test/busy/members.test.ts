@@ -222,11 +222,21 @@ test('a member that closes between two listeners tells the rest, and takes its s
 test('closing a member ends the watchers that wait for their time', async () => {
   await using cluster = await start({ callMs: { scan: 20 } });
   const { leader } = cluster.callers;
-  const firsts = times(100, () => leader.watch(scan).next());
+  const firsts = Array.from({ length: 100 }, (_, i) => leader.watch({ ...scan, i } as typeof scan).next());
   await cluster.until(() => cluster.seen.scans > 0);
   await leader.close();
   expect((await Promise.all(firsts)).at(-1)).toEqual({ done: true, value: undefined });
   expect(cluster.seen.scans).toBeLessThan(10);
+});
+
+test('closing a member ends the identical watchers that pause after a slow query', async () => {
+  await using cluster = await start({ callMs: { scan: 20 } });
+  const { leader } = cluster.callers;
+  const watches = times(3, () => leader.watch(scan));
+  await Promise.all(watches.map((watch) => watch.next()));
+  const seconds = watches.map((watch) => watch.next());
+  cluster.crash(await cluster.leader());
+  expect((await Promise.all(seconds)).map(({ done }) => done)).toEqual([true, true, true]);
 });
 
 test('metrics have the time of each type, and a warning names a slow type once a minute', async () => {

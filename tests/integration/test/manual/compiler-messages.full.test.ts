@@ -30,6 +30,7 @@ const mistakes: [string, string][] = [
   [define('mutations: { add: () => ({ at: new Date() }) }'), 'the result of add.at is a Date'],
   [define('mutations: { add: withInput(z.object({ at: z.date() }), () => 0) }'), 'the input of add.at is a Date'],
   [define('mutations: { add() {} }, queries: { bytes: () => new Uint8Array(1) }'), 'the result of bytes is binary data'],
+  [define('mutations: { add(_s, _c, _t, out: import("@quorate/server").Output<{ at: Date }>) {} }'), 'an event.at is a Date'],
   [define('mutations: { add() {} }, timers: { ad: () => 0 }'), "'ad' does not exist"],
   [define('mutations: { add() {} }, timers: { add: () => new Date() }'), "Type 'Date' is not assignable to type 'number'"],
   [opened("await member.execute({ type: 'add', n: '1' })"), "Type 'string' is not assignable to type 'number'"],
@@ -42,6 +43,9 @@ const mistakes: [string, string][] = [
 const correct = `
   type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
   interface Tree { readonly id: string & { brand: 'id' }; note?: string; pair: [number, Tree?]; children: readonly Tree[]; extra: Json; any: any; unknown: unknown }
+  const queueOf = <T extends { id: string }>() => defineState({ name: 'x', initial: { items: [] as T[] }, mutations: { push: (s, { item }: { item: T }) => (s.items.push(item), item) } });
+  const stateOf = <S extends object>(initial: S) => defineState({ name: 'x', initial, mutations: { get: (s) => s }, queries: { all: (s) => s } });
+  const id: string = (await (await openMember({ name: 'n1', members: {}, state: queueOf<{ id: string }>() })).execute({ type: 'push', item: { id: 'a' } })).id;
   const trees = defineState({ name: 'x', initial: { root: null as Tree | null }, mutations: { set: (s, { root }: { root: Tree }) => (s.root = root), nothing() {} } });
   ${opened('const total: number = await member.execute({ type: "add", n: 1 }, { id: process.env.ID, signal: undefined, timeoutMs: undefined })')}
   await openMember({ name: 'n1', members: {}, state, directory: process.env.DIR, core: undefined, limits: { commandBytes: undefined }, peerTls: { certFile: undefined } });

@@ -192,6 +192,7 @@ const ofMembers = {
   ...Object.fromEntries(['ready', 'peers', 'snapshot', 'listMembers'].map((name) => [name, [soon]])),
   events: [{}],
   watch: [done, {}],
+  follow: [done, {}],
   subscribe: [done],
   whileLeader: [done, {}],
   transfer: [1],

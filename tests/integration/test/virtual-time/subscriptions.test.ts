@@ -111,6 +111,17 @@ describe.each(['member', 'client'] as const)('at a %s', (kind) => {
     expect(() => at.events({ onStale: true as never })).toThrow('onStale must be a function');
   });
 
+  test('a subscription that begins during a failover waits for the next leader', async () => {
+    await using cluster = await open();
+    const after = (await take(cluster.at.follow(total), 1))[0]?.position;
+    await cluster.members.n1.execute(add(1));
+    cluster.partition('n1', 'n2');
+    const firsts = Promise.all([cluster.at.follow(total).next(), cluster.at.events({ after }).next()]);
+    await cluster.advance(2500);
+    cluster.heal();
+    expect(await firsts).toMatchObject([{ value: { value: 2 } }, { value: { event: { total: 2 } } }]);
+  });
+
   test('disposing ends a pending iteration', async () => {
     await using cluster = await open();
     let next: Promise<unknown>;

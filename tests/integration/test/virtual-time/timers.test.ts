@@ -131,3 +131,28 @@ test('a state with a timer can be fuzzed and deployed', async () => {
   await cluster.deploy({ state, command });
   expect((await cluster.members.n1.read(lateMs)).length).toBeGreaterThan(0);
 });
+
+test('a timer runs on time while callers overload the leader', async () => {
+  const flooded = defineState({
+    name: 'flooded',
+    initial: { dueMs: null as number | null, lateMs: -1, count: 0 },
+    mutations: {
+      set: (own, _command, { wallMs }) => void (own.dueMs = wallMs + 200),
+      ring: (own, _command, { wallMs }) => void Object.assign(own, { dueMs: null, lateMs: wallMs - (own.dueMs ?? 0) }),
+      count: (own) => ++own.count,
+    },
+    timers: { ring: ({ dueMs }) => dueMs },
+  });
+  await using cluster = await testCluster({
+    state: flooded,
+    limits: { inFlightCommands: 16 },
+    callMs: { count: 2 },
+    onEvent() {},
+  });
+  const leader = await cluster.leader();
+  await leader.execute({ type: 'set' });
+  const calls = await Promise.allSettled(Array.from({ length: 2000 }, () => leader.execute({ type: 'count' })));
+  expect(calls.some(({ status }) => status === 'rejected')).toBe(true);
+  await cluster.advance(5000);
+  expect(await leader.read((own) => own.lateMs)).toSatisfy((ms: number) => ms >= 0 && ms < 200);
+});
