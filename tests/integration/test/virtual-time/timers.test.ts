@@ -119,7 +119,8 @@ test.each([
 ])('refuses %j', async (given, text) => {
   expect(() => defineState({ name: 'x', initial: {}, ...given } as never)).toThrow(text);
   const { timers, ...functions } = given;
-  const own = { ...defineState({ name: 'x', initial: {}, ...functions } as never), timers: timers as never };
+  const definition: unknown = { name: 'x', initial: {}, ...functions };
+  const own = { ...defineState(definition as never), timers: timers as never };
   await expect(testCluster({ state: own })).rejects.toThrow(`state.${text}`);
 });
 
