@@ -47,7 +47,7 @@ test('without self-repair, a voter with the storage memory is refused after a re
     selfRepair: false,
     onEvent: (event) => void (event.type === 'log' && lines.push(event.text)),
   });
-  await vi.waitFor(() => expect(lines.join('\n')).toContain('E_MEMBER_WIPED: this is not the data directory'), 30_000);
+  await vi.waitFor(() => expect(lines.join('\n')).toContain('E_MEMBER_WIPED: this member keeps its data in memory'), 30_000);
   expect(await all[0]?.execute('x', call)).toBe(4);
 });
 
