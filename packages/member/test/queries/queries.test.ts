@@ -138,6 +138,19 @@ test('a guard rewrites and refuses a watched query as it does a read one', async
   expect(values).toMatchObject({ items: [undefined, 'ann/a'], end: { code: 'E_PERMISSION' } });
 });
 
+test('follow gives a guarded client the value of the rewritten query, and neither the events nor the whole state', async () => {
+  const denied = new ConsensusError('E_PERMISSION', 'not for you.', 'not-applied');
+  const clientGuard = guardOf((request) =>
+    decodeText(request) === JSON.stringify(getA) ? encodeText('{"type":"get","key":"ann/a"}') : denied,
+  );
+  const { client, run, set } = await open({ clientGuard });
+  for (const key of ['a', 'ann/a']) await set(key, key);
+  const followed = client.follow(getA);
+  expect((await run(followed.next())).value).toMatchObject({ value: 'ann/a' });
+  for (const refused of [followed, client.follow(slow), client.follow((state) => state)])
+    await expect(run<unknown>(refused.next())).rejects.toMatchObject({ code: 'E_PERMISSION' });
+});
+
 describe('a large state', () => {
   test('is refused to a function with the advice to use a query', async () => {
     const { client, run, set } = await open({ limits: { commandBytes: 65_536, clientBytes: 131_072 } });
