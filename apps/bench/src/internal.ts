@@ -4,6 +4,7 @@ export type { LaunchedCluster, LaunchedMember, LaunchOptions, ServiceProgram } f
 export { spawnMember, startMember } from './systems/processes/member-process.ts';
 export { ChildProcesses } from './measure/child-processes.ts';
 export { runRounds } from './measure/run-rounds.ts';
+export { untilIdle } from './studies/versus/scorecard/until-idle.ts';
 export { median, quantile } from './measure/statistics/median.ts';
 export { seededRandom } from './measure/statistics/random.ts';
 export { cpuSecondsOf } from './systems/cluster/process-cpu.ts';

@@ -36,14 +36,14 @@ export async function openEmbedded(own, { checkout, nodeFlags, tunesHeap, stateS
   return { members: cluster.members, callers, call: (count) => Promise.all(callers.map((caller) => writeAt(caller, count))) };
 }
 
-async function openService(own, { checkout, nodeFlags, isProfiled, folder }, name) {
+export async function openService(own, { checkout, nodeFlags, protocol, isProfiled, folder }, name) {
   const service = { ...serviceProgram(name), program: join(checkout, `apps/${name}/bin/quorate-${name}.mjs`) };
   if (isProfiled) {
     // The command's bundle would hide the package of each function.
     service.program = join(folder, `${name}.mjs`);
     await writeFile(service.program, `(await import(${JSON.stringify(join(checkout, `apps/${name}/dist/main.js`))})).main();`);
   }
-  const cluster = await own(() => createCluster(service, { nodeFlags }));
+  const cluster = await own(() => createCluster(service, { nodeFlags, protocol }));
   await cluster.serve();
   return cluster;
 }
