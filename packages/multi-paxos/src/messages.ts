@@ -152,6 +152,8 @@ export interface ReadRequest {
   readonly kind: 'read-request';
   readonly incarnation: number;
   readonly context: number;
+  /** The highest ballot that the sender has promised or seen. Without it, the leader confirms the read with a round of heartbeats. */
+  readonly highest?: Ballot;
 }
 
 /**

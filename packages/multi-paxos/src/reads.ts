@@ -1,3 +1,4 @@
+import { sameEpoch } from '@quorate/interface';
 import type { Index, MemberId } from '@quorate/interface';
 import { isQuorum, quorumIndex } from '@quorate/quorum';
 import {
@@ -15,6 +16,7 @@ import {
   maintainLease,
 } from '@quorate/replicated-log';
 import type { WaitingRead } from '@quorate/replicated-log';
+import { higherBallot, type Ballot } from './ballot.ts';
 import type { ReadRequest } from './messages.ts';
 import { isInContact } from './election/check-quorum.ts';
 import type { MultiPaxosState } from './state.ts';
@@ -37,9 +39,21 @@ export function onLeaderRead(state: MultiPaxosState, context: number): void {
 }
 
 /** Handles a follower's request for a read point. */
-export function onReadRequest(state: MultiPaxosState, from: MemberId, { incarnation, context }: ReadRequest): void {
+export function onReadRequest(state: MultiPaxosState, from: MemberId, { incarnation, context, highest }: ReadRequest): void {
   const read = { member: from, incarnation, context };
-  if (state.phase !== 'steady' || !queueForwarded(state.reads, read)) answer(state, read, undefined);
+  if (needsNoRound(state, from, highest)) answer(state, read, state.commitIndex);
+  else if (state.phase !== 'steady' || !queueForwarded(state.reads, read)) answer(state, read, undefined);
+}
+
+/**
+ * A request with our ballot shows what the response to a heartbeat would: that its sender had promised no higher one when the read began. So
+ * if the two of us are a phase-2 quorum, as among three acceptors, the read is confirmed already. A follower that gets no commit notices
+ * needs the round's heartbeat to learn what is chosen, and a lease has its own short cut.
+ */
+function needsNoRound(state: MultiPaxosState, from: MemberId, highest: Ballot | undefined): boolean {
+  const { options, self } = state;
+  if (!isSettled(state) || options.commitNotice !== 'eager' || options.lease !== undefined) return false;
+  return highest !== undefined && sameEpoch(highest, state.ballot) && isQuorum(state.q2, (id) => id === self || id === from);
 }
 
 /**
@@ -78,8 +92,9 @@ export function forwardReads(state: MultiPaxosState): void {
   const { reads, incarnation } = state;
   if (!hasForwards(reads)) return;
   if (state.leader === 0) return failForwards(state);
+  const highest = higherBallot(state.promised, state.seen);
   for (const context of takeRequests(reads, state.now, state.options))
-    send(state, state.leader, 'control', { kind: 'read-request', incarnation, context }, false);
+    send(state, state.leader, 'control', { kind: 'read-request', incarnation, context, highest }, false);
 }
 
 /** Fails all pending reads and drops the lease. Called when this member stops leading. */

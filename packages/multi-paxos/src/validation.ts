@@ -44,6 +44,8 @@ function malformedBallot(from: MemberId, message: OtherMessage): string | undefi
       return isBallot(message.ballot) ? undefined : notBallot;
     case 'learned':
       return message.lost === undefined || isBallot(message.lost) ? undefined : notBallot;
+    case 'read-request':
+      return message.highest === undefined || isBallot(message.highest) ? undefined : notBallot;
     case 'nack':
       if (!isBallot(message.ballot) || !isBallot(message.promised)) return notBallot;
       return compareEpochs(message.ballot, message.promised) < 0

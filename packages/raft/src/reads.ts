@@ -37,7 +37,19 @@ export function onRead(state: RaftState, context: number): void {
 /** Handles a follower's request for a read point. The caller has checked that it is of the current term. */
 export function onReadIndex(state: RaftState, from: MemberId, { incarnation, context }: ReadIndex): void {
   const read = { member: from, incarnation, context };
-  if (state.role !== 'leader' || !queueForwarded(state.reads, read)) answer(state, read, undefined);
+  if (needsNoRound(state, from)) answer(state, read, state.commitIndex);
+  else if (state.role !== 'leader' || !queueForwarded(state.reads, read)) answer(state, read, undefined);
+}
+
+/**
+ * A request shows what the response to a heartbeat would: that its sender was still in our term after the read began. So if the two of us
+ * are a quorum, as among three voters, the read is confirmed already. A follower that gets no commit notices needs the round's heartbeat to
+ * learn the commit index, and a lease has its own short cut.
+ */
+function needsNoRound(state: RaftState, from: MemberId): boolean {
+  const { options, self } = state;
+  if (!isSettled(state) || options.commitNotice !== 'eager' || options.lease !== undefined) return false;
+  return isQuorum(state.quorum, (id) => id === self || id === from);
 }
 
 /**

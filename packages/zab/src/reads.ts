@@ -39,9 +39,20 @@ export function onRead(state: ZabState, context: number): void {
 }
 
 /** Handles a follower's request for a read point. */
-export function onSync(state: ZabState, from: MemberId, { incarnation, context }: Sync): void {
+export function onSync(state: ZabState, from: MemberId, { epoch, incarnation, context }: Sync): void {
   const read = { member: from, incarnation, context };
-  if (!queueForwarded(state.reads, read)) answer(state, read, undefined);
+  if (needsNoRound(state, from, epoch)) answer(state, read, state.commitIndex);
+  else if (!queueForwarded(state.reads, read)) answer(state, read, undefined);
+}
+
+/**
+ * A request shows what a pong would: that its sender was still synchronised in our epoch after the read began. So if the two of us are a
+ * quorum, as among three voters, the read is confirmed already. A lease has its own short cut.
+ */
+function needsNoRound(state: ZabState, from: MemberId, epoch: number): boolean {
+  if (!isSettled(state) || state.options.lease !== undefined) return false;
+  if (epoch !== state.newEpoch || state.peerById.get(from)?.stage !== 'synced') return false;
+  return isQuorum(state.quorum, (id) => id === state.self || id === from);
 }
 
 /**

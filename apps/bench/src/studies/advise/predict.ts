@@ -13,7 +13,9 @@ export interface MemberTimes {
 export function memberTimes({ roundTripsMs }: Needs, placement: readonly number[], { commit, reads }: Quorums): MemberTimes {
   const toLeaderMs = placement.map((site, i) => (i === 0 ? 0 : at(at(roundTripsMs, site), at(placement, 0))));
   const writeMs = toLeaderMs.toSorted((a, b) => a - b)[commit - 1] ?? Infinity;
-  return { writeMs, readMs: toLeaderMs.map((ms) => ms + (reads === 'lease' ? 0 : writeMs)), localMs: placement.map(() => 0) };
+  // If a follower and the leader are a quorum, its request confirms the read.
+  const confirmMs = (i: number): number => (reads === 'lease' || (i > 0 && commit <= 2) ? 0 : writeMs);
+  return { writeMs, readMs: toLeaderMs.map((ms, i) => ms + confirmMs(i)), localMs: placement.map(() => 0) };
 }
 
 /** Adds the clients' round trips to the times of the members, whether those are predicted or simulated. */
