@@ -48,6 +48,8 @@ const minInFlightCommands = 1024;
 /** The commands that the leader tasks of a service may have in flight, such as expiries. The other half is left to clients. */
 export const maxPendingLeaderCommands: number = minInFlightCommands / 2;
 const ordinaryCommandBytes = 2048;
+/** Nor is a command shed beside a few larger ones. One slow moment would otherwise refuse the second of two callers with values of 100 kB. */
+const fewCommands = { count: 16, bytes: 1_048_576 } as const;
 
 /** The error code for each reason with which a core rejects a proposal. */
 export const refusalCodes: Record<RejectReason, ConsensusErrorCode> = {
@@ -70,7 +72,8 @@ export class Refusals<M> {
   /** False if another command would queue for too long behind those in flight, and must be shed. */
   get hasCapacity(): boolean {
     const { bytes, pending } = this.parts.waiters;
-    return bytes < this.load.limit || (pending < minInFlightCommands && bytes <= pending * ordinaryCommandBytes);
+    if (bytes < this.load.limit || (pending < fewCommands.count && bytes < fewCommands.bytes)) return true;
+    return pending < minInFlightCommands && bytes <= pending * ordinaryCommandBytes;
   }
 
   /** Feeds the load limit with the progress of commands. Called once per turn. */

@@ -57,6 +57,24 @@ describe('an overloaded member', () => {
     expect(admitted()).toBeLessThan(20);
   });
 
+  test.each([
+    [100_000, 11],
+    [20_000, 16],
+  ])('still admits commands of %i bytes from %i callers', (bytes, callers) => {
+    const scripted = new ScriptedMember();
+    const { cluster, node } = scripted;
+    scripted.give({ role: leading(1) });
+    const submit = () => cluster.submit(node, `set k ${'v'.repeat(bytes)}`, 60_000);
+    for (let i = 0; i < 10; i++) submit();
+    cluster.world.pass(5);
+    scripted.give(scripted.write(1));
+    for (const index of [1, 2, 3, 4]) {
+      cluster.world.pass(900);
+      scripted.give({ commit: { index, gate: 1 } });
+    }
+    expect(6 + Array.from({ length: 30 }, submit).filter(({ error }) => error === undefined).length).toBe(callers);
+  });
+
   test('accepts urgent commands', () => {
     const { scripted } = busy();
     const before = scripted.node.replica.queues().inFlight;
