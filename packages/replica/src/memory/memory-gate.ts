@@ -141,12 +141,13 @@ export class MemoryGate<M = unknown> {
   }
 
   applied(commandBytes: number): void {
-    if (this.budget === undefined) return;
+    // A service that limits its memory itself has no budget, and still leaves the buffers of its commands behind.
+    if (this.budget === undefined) return this.installLimit?.source.noteApplied?.(commandBytes + commandOverheadBytes);
     const bytes = commandBytes + commandOverheadBytes;
     this.addPending(-Math.min(bytes, this.pendingBytes));
     this.meter.add(bytes);
     this.meter.window.applied(bytes);
-    this.budget.noteChange(this.meter, bytes);
+    return this.budget.noteChange(this.meter, bytes);
   }
 
   /** Notes that none of this replica's proposals is in flight. Those that are lost or skipped never reach `applied`. */

@@ -16,7 +16,7 @@ import type { MemberOptions, StateMemberOptions, WithParts } from './member-opti
 import { clientTransportOf, peerPartsOf } from './member-parts.ts';
 import { markOrClose, storageOf } from './member-storage.ts';
 import { explainSecondOpen } from './second-open.ts';
-import { noteApplied } from '../service/garbage-collection.ts';
+import { noteGarbage } from '../service/garbage-collection.ts';
 
 /** A running member with a state machine: the one of `@quorate/member`, with `backup`. */
 export interface Member extends portable.Member {
@@ -87,7 +87,10 @@ export async function openMember(given: object): Promise<object> {
   const all = { ...others, ...parts, host, storage, ...(clientTransport && { clientTransport }) };
   const protocols = builtInTargets(defaultTimers(all.core.electionTimeoutMs));
   // A node gets no such collections, because its records cause enough of them.
-  const memory = platform.memory && { ...platform.memory, ...(options.forceCollections !== false && { noteApplied }) };
+  const memory = platform.memory && {
+    ...platform.memory,
+    ...(options.forceCollections !== false && { noteApplied: noteGarbage }),
+  };
   const { member, replica } = await holdingParts(
     all,
     () => startMember(all, { ...platform, protocols, memory }),

@@ -10,7 +10,7 @@ const minorEveryBytes = 2 * 2 ** 20;
 const smallHeapBytes = 128 * 2 ** 20;
 
 let collector: ((options?: { readonly type: 'minor' }) => void) | undefined;
-let appliedBytes = 0;
+let garbageBytes = 0;
 let isScheduled = false;
 
 function findCollector(): typeof collector {
@@ -32,19 +32,19 @@ export function collectGarbage(): void {
 }
 
 /**
- * Frees the buffers of applied commands with minor collections. V8 starts a full collection of a small heap after 8 MiB of new buffers,
- * even if all are garbage, and large batches allocate too few objects to cause a minor collection earlier.
+ * Frees the buffers of applied commands and sent responses with minor collections. V8 starts a full collection of a small heap after a few
+ * MiB of new buffers, even if all are garbage, and large batches allocate too few objects to cause a minor collection earlier.
  */
-export function noteApplied(commandBytes: number): void {
-  appliedBytes += commandBytes;
-  if (appliedBytes < minorEveryBytes || isScheduled) return;
+export function noteGarbage(bytes: number): void {
+  garbageBytes += bytes;
+  if (garbageBytes < minorEveryBytes || isScheduled) return;
   isScheduled = true;
   // A pause within the turn would use up the time slice of apply, and split the next batch.
   setImmediate(collectYoung);
 }
 
 function collectYoung(): void {
-  appliedBytes = 0;
+  garbageBytes = 0;
   isScheduled = false;
   if (v8.getHeapStatistics().used_heap_size < smallHeapBytes) findCollector()?.({ type: 'minor' });
 }

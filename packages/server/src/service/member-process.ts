@@ -15,6 +15,7 @@ import type { ProtocolParts, TransportOptions } from '../bootstrap/load-parts.ts
 import { forgottenParts, markOwnStorage, protocolOf } from '../parts/own-parts.ts';
 import type { OwnParts } from '../parts/own-parts.ts';
 import { preferenceRefusal, votersRefusal } from './checked-parts.ts';
+import { noteGarbage } from './garbage-collection.ts';
 import { tuneHeapHeadroom } from './heap-headroom.ts';
 import { healthOf } from '../observability/health.ts';
 import { logEvent } from '../observability/log-event.ts';
@@ -294,7 +295,10 @@ class MemberProcess {
       },
       onCreated: (replica) => {
         this.#replica = replica;
-        limitMemory(replica, processMemorySource(), this.#host, { limitsOwnMemory: state.limitsOwnMemory === true });
+        const memory = processMemorySource();
+        limitMemory(replica, memory && { ...memory, noteApplied: noteGarbage }, this.#host, {
+          limitsOwnMemory: state.limitsOwnMemory === true,
+        });
         this.#endTuning = tuneHeapHeadroom(() => started);
       },
       onStarted: (replica) => this.#logStarted((started = replica)),
