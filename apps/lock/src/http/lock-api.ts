@@ -25,7 +25,7 @@ export type LockReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'subs
 export interface LockApiOptions {
   readonly replica: LockReplica;
   /** The replica's state machine, from which znodes and session lists are read directly. */
-  readonly machine: Pick<LockStateMachine, 'tree' | 'attachments' | 'sessions' | 'suspicion' | 'query'>;
+  readonly machine: Pick<LockStateMachine, 'tree' | 'attachments' | 'sessions' | 'suspicion' | 'query' | 'repeated'>;
   /** Absent if authentication is off. */
   readonly authenticator?: Authenticator | undefined;
   /**

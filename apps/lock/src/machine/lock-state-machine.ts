@@ -1,4 +1,11 @@
-import { lockCommandCodec, lockQueryCodec, lockReplyCodec, type LockCommand, type LockQuery } from '@quorate/codec-protobuf/lock';
+import {
+  lockCommandCodec,
+  lockQueryCodec,
+  lockReplyCodec,
+  type LockCommand,
+  type LockQuery,
+  type LockReply,
+} from '@quorate/codec-protobuf/lock';
 import {
   crc32,
   type ApplySink,
@@ -48,6 +55,11 @@ export interface LockStateMachine extends StateMachine {
    * undefined unless this member is the leader.
    */
   suspicion(session: number): number | undefined;
+  /**
+   * Returns the reply to an acquire that repeats a request which holds or waits, and so would change nothing. Returns undefined for any other
+   * command. Call it only between commands.
+   */
+  repeated(command: Uint8Array): LockReply | undefined;
   duties(tenure: Tenure | undefined): void;
   /**
    * CRC-32 of the whole state: equal on all members that applied the same commands. It reads the whole state, and is meant for tests and
@@ -180,6 +192,12 @@ class LockMachine implements LockStateMachine {
       default:
         return lockHandler.check(command);
     }
+  }
+
+  repeated(command: Uint8Array): LockReply | undefined {
+    if (isTreeCommand(command)) return this.state.nodeLocks.repeated(command);
+    const decoded = lockCommandCodec.decode(command);
+    return decoded?.kind === 'acquire' ? this.state.lockHandler.repeated(decoded) : undefined;
   }
 
   recognizes(command: Uint8Array): boolean {

@@ -28,6 +28,8 @@ interface Wanted {
   readonly request?: number;
   readonly waitMs?: number;
   readonly mode?: string;
+  readonly permits?: number;
+  readonly sessionKey?: string;
   readonly cancelOnDisconnect?: boolean;
 }
 
@@ -62,6 +64,33 @@ describe('a long poll', () => {
     cluster.propose(lockCommands.release({ session: a, lock: 'x', token: Number(token) }));
     listeners[0]?.member.resume();
     expect((await polled).body['status']).toBe('granted');
+  });
+
+  test('is a read if it repeats a request that waits or holds', async () => {
+    const { url, cluster } = await listenersOf();
+    const [a, b] = [await session(url), await session(url)];
+    const { token } = (await acquire(url, { session: a })).body;
+    for (const waitMs of [0, 0, 10]) expect((await acquire(url, { session: b, waitMs })).status).toBe(202);
+    expect((await acquire(url, { session: a })).body['token']).toBe(token);
+    expect(cluster.count('acquire')).toBe(2);
+    expect((await acquire(url, { session: b, mode: 'permit', permits: 2 })).body['code']).toBe('E_LOCK_USE');
+    expect((await acquire(url, { session: b, sessionKey: 'other.1', waitMs: 0 })).status).toBeGreaterThanOrEqual(400);
+  });
+
+  test('is not answered from the state of a member that lags or has no leader', async () => {
+    const { url, cluster, listeners } = await listenersOf();
+    const [{ member } = expect.unreachable()] = listeners;
+    const a = await session(url);
+    const { token } = (await acquire(url, { session: a })).body;
+    member.failure = noLeader();
+    expect((await acquire(url, { session: a })).status).toBe(503);
+    member.failure = undefined;
+    member.pause();
+    cluster.propose(lockCommands.release({ session: a, lock: 'x', token: Number(token) }));
+    const repeated = acquire(url, { session: a });
+    await until(() => member.waiting.length === 1);
+    member.resume();
+    expect((await repeated).body['code']).toBe('E_REQUEST_OVER');
   });
 
   test('times out with 202 and keeps its position; the retry at another member finds a grant made meanwhile', async () => {

@@ -28,6 +28,15 @@ async function start(options: TestListenerOptions = {}, size = 1) {
   return { url, member, zk, open, session, post, get, names, queued };
 }
 
+test('a repeated acquire is a read', async () => {
+  const { zk, post } = await start();
+  await zk.contend('/a/_c_1f-lock-');
+  expect(outcome(await post('acquire', { waitMs: 0 }))).toBe('202 waiting');
+  const entries = listeners.cluster.log.length;
+  expect(outcome(await post('acquire', { waitMs: 10 }))).toBe('202 waiting');
+  expect(listeners.cluster.log).toHaveLength(entries);
+});
+
 describe('the queue below a path', () => {
   test.each([
     ['_c_1f-lock-', '_c_0a-lock-', 1],

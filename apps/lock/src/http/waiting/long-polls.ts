@@ -1,10 +1,10 @@
 import type { LockReply } from '@quorate/codec-protobuf/lock';
-import { decodeLockReply } from '../../machine/lock-commands.ts';
+import { decodeLockReply, lockQueries } from '../../machine/lock-commands.ts';
 import type { GrantedEvent, WaitEndedEvent } from '../../machine/lock-event.ts';
 import type { Call } from '../call.ts';
 import { apiError, refusalError } from '../api-error.ts';
-import type { LockApi } from '../lock-api.ts';
-import { withSessionKey } from '../session-keys.ts';
+import type { LockApi, UseReply } from '../lock-api.ts';
+import { hasOtherKey, withSessionKey } from '../session-keys.ts';
 
 /** One open long poll. */
 interface Wait {
@@ -50,7 +50,7 @@ export class LongPolls {
     this.api = api;
   }
 
-  /** Proposes an acquire, and responds when the lock is granted or the long poll times out. */
+  /** Proposes a new acquire, and responds when the lock is granted or the long poll times out. */
   acquire(call: Call, request: WaitRequest): void {
     const { options } = this.api;
     if (this.count >= options.maxWaits) {
@@ -61,7 +61,7 @@ export class LongPolls {
           'too many requests are waiting for locks at this member. Use another member, or try again later.',
         ),
       );
-      return;
+      return undefined;
     }
     this.count += 1;
     const untilMs = options.host.monotonicMs() + request.waitMs;
@@ -71,7 +71,18 @@ export class LongPolls {
       if (request.isNodeLock) this.api.nodeLocks.count(request.lock, -1);
       this.leave(call, request);
     };
-    this.api.submit(call, request.command, (_call, reply) => this.register(call, { ...request, untilMs, reply }));
+    const register: UseReply = (_call, reply) => this.register(call, { ...request, untilMs, reply });
+    if (this.repeated(call, request) === undefined) return this.api.submit(call, request.command, register);
+    // Polling again changes nothing, so it is a read. This member may lag, and therefore looks once more after it has caught up.
+    return this.api.query(call, lockQueries.totals(), () => {
+      const reply = this.repeated(call, request);
+      if (reply === undefined) this.api.submit(call, request.command, register);
+      else register(call, reply);
+    });
+  }
+
+  private repeated(call: Call, { command }: WaitRequest): LockReply | undefined {
+    return hasOtherKey(this.api, call) ? undefined : this.api.options.machine.repeated(command);
   }
 
   granted(id: RequestId & Pick<GrantedEvent, 'token'>, isNodeLock = false): void {

@@ -90,6 +90,13 @@ export class LockCommandHandler implements SessionOwner {
     return granted(hold);
   }
 
+  /** Returns what `acquire` would, if the command repeats a request that holds or waits, and so changes nothing. */
+  repeated(command: Acquire): LockReply | undefined {
+    const lock = this.problemOf(command) === undefined ? this.table.get(command.lock) : undefined;
+    if (lock === undefined || this.table.sessionLocks(command.session)?.locks.has(lock) !== true) return undefined;
+    return this.known(lock, command.session, command.request);
+  }
+
   /** Runs the checks of an acquire that do not depend on the lock's holders or waiters. */
   private problemOf({ session, lock: name, request, mode, permits, delayMs, metadata }: Acquire): RefusalCode | undefined {
     const use = useOf(mode);

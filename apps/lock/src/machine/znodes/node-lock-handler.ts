@@ -42,10 +42,7 @@ export class NodeLockHandler {
 
   /** Applies a znode command that `TreeCommandHandler` did not recognize. */
   apply(command: Uint8Array, out: ApplySink): Outcome {
-    const fields = readNodeLockFields(
-      new JuteReader(command, 2),
-      (this.parts.tree.stamp.version ?? recoveryVersion) >= recoveryVersion,
-    );
+    const fields = this.fieldsOf(command);
     if (fields === undefined) return 'E_MALFORMED';
     switch (command[1]) {
       case treeCommandKinds.acquireNodeLock:
@@ -59,6 +56,21 @@ export class NodeLockHandler {
       default:
         return 'E_MALFORMED';
     }
+  }
+
+  /** Returns what `apply` would, if the command repeats an acquire whose znode exists, and so changes nothing. */
+  repeated(command: Uint8Array): Exclude<Outcome, string> | undefined {
+    const fields = command[1] === treeCommandKinds.acquireNodeLock ? this.fieldsOf(command) : undefined;
+    if (fields === undefined || this.problemOf(fields, acquirePermissions) !== undefined) return undefined;
+    const known =
+      fields.request < 1 || fields.metadata.length > lockLimits.metadataBytes
+        ? undefined
+        : nodeOfRequest(this.parts.tree, fields);
+    return known && stateOf(known);
+  }
+
+  private fieldsOf(command: Uint8Array): NodeLockFields | undefined {
+    return readNodeLockFields(new JuteReader(command, 2), (this.parts.tree.stamp.version ?? recoveryVersion) >= recoveryVersion);
   }
 
   private problemOf(fields: NodeLockFields, wanted: readonly number[]): RefusalCode | undefined {

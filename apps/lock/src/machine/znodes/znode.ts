@@ -212,10 +212,7 @@ export class Znode {
 
   /** Writes the names of the children as a Jute vector. */
   writeChildren(writer: JuteWriter): void {
-    const { rows } = this.#store;
-    writer.int(this.childCount);
-    for (let row = rows.int(this.#liveRow, Int.firstChild); row !== noRow; row = rows.int(row, Int.siblingLinks))
-      this.#store.writeName(row, writer);
+    this.#store.listings.write(this.#liveRow, writer.int(this.childCount));
   }
 
   writeStat(writer: JuteWriter): void {

@@ -1,10 +1,12 @@
 import type { Socket } from 'node:net';
+import { noteGarbage } from '@quorate/server/internal';
 import { peerOf } from '../../access/peer.ts';
 import type { ClientSocket } from '../server-options.ts';
 import type { ZooKeeperServer } from '../server.ts';
 
 /** How long a closing connection gets to receive its last frames before the socket is destroyed. */
 const lingerMs = 2000;
+const largeFrameBytes = 16_384;
 
 /** Connects a client's socket to the ZooKeeper server. */
 export function serveSocket(server: ZooKeeperServer, socket: Socket): void {
@@ -38,7 +40,11 @@ class NodeClientSocket implements ClientSocket {
   }
 
   write(chunks: readonly Uint8Array[], bytes: number): void {
-    if (this.socket.writable) this.socket.write(Buffer.concat(chunks, bytes));
+    if (!this.socket.writable) return;
+    const [first] = chunks;
+    // A small frame is copied even if it is alone, or a slow client could pin a whole slab with each.
+    this.socket.write(first?.length === bytes && bytes >= largeFrameBytes ? first : Buffer.concat(chunks, bytes));
+    if (bytes >= largeFrameBytes) noteGarbage(bytes);
   }
 
   pause(): void {

@@ -4,6 +4,7 @@ import type { Acl } from '../acl.ts';
 import { partEnd } from '../znode-path.ts';
 import { hashText, textHashSeed } from '../text-hash.ts';
 import { ChildIndex } from './child-index.ts';
+import { ChildListings } from './child-listings.ts';
 import { Flag, Int, ZnodeRows, noRow } from './znode-rows.ts';
 import type { Row } from './znode-rows.ts';
 import { RecordArena } from './record-arena.ts';
@@ -23,6 +24,7 @@ export class ZnodeStore {
   readonly rows: ZnodeRows = new ZnodeRows();
   readonly arena: RecordArena = new RecordArena(this.rows);
   readonly index: ChildIndex = new ChildIndex(this.rows);
+  readonly listings: ChildListings = new ChildListings(this);
   root: Row = noRow;
   private readonly acls = new Map<Row, Acl>();
   private readonly seed = textHashSeed();
