@@ -18,6 +18,8 @@ test.each(Object.keys(scripts).filter((path) => readFileSync(join(root, path), '
 test.each([
   [`${services}/failover.bench.mjs --trials 0`, '--trials takes a number above 0, not "0".'],
   [`${services}/failover.bench.mjs --losses kill,frieze`, '--losses does not take "frieze".'],
+  [`${services}/features.bench.mjs --only (`, '--only takes a regular expression.'],
+  [`${services}/features.bench.mjs --scale 0.5`, '--scale takes a whole number, not 0.5.'],
   [`${services}/release.bench.mjs --release docs`, '--release docs is neither a commit nor a built checkout.'],
   [`${services}/release.bench.mjs --release . --sync-delay 2s`, 'not "2s"'],
   [`${services}/write-path.bench.mjs --round 1`, "'--round'"],

@@ -33,6 +33,7 @@ export const scripts: Readonly<Record<string, TinyRun>> = {
   'packages/server/bench/scans.bench.mjs': { args: '1000' },
   'packages/shards/bench/snapshot-pause.bench.mjs': { args: '4' },
   [`${services}/etcd.bench.mjs`]: { args: '--etcd etcd --rounds 1 --keys 1000' },
+  [`${services}/features.bench.mjs`]: { args: '--starts 1 --only one-caller|mutex-contended' },
   [`${services}/failover.bench.mjs`]: { args: '--trials 1 --protocols raft' },
   [`${services}/protocol-change.bench.mjs`]: { args: '--mebibytes 1 --trials 1' },
   [`${services}/ranges.bench.mjs`]: { args: '--keys 1000 --seconds 0.2' },

@@ -55,10 +55,13 @@ function patternOf(text) {
 async function openSides(own, { openQuorate, original }) {
   const checkout = fileURLToPath(new URL('../../../..', import.meta.url));
   const version = { checkout, protocol, isProfiled, folder, nodeFlags: isProfiled ? profileFlags : [] };
-  const sides = [{ name: 'Quorate', profileFolder: isProfiled ? folder : undefined, ...(await openQuorate(own, version, scale)) }];
+  const sides = [
+    { name: 'Quorate', profileFolder: isProfiled ? folder : undefined, ...(await openQuorate(own, version, scale)) },
+  ];
   for (const other of flags.baseline.map((path) => resolve(path)))
     sides.push({ name: basename(other), ...(await openQuorate(own, { checkout: other, protocol, nodeFlags: [] }, scale)) });
-  if (original !== undefined && flags.original === 'yes') sides.push({ name: original.name, ...(await original.open(own, scale)) });
+  if (original !== undefined && flags.original === 'yes')
+    sides.push({ name: original.name, ...(await original.open(own, scale)) });
   return sides;
 }
 

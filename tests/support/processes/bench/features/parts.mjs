@@ -79,7 +79,9 @@ async function openEmbedded(own, { checkout, nodeFlags, protocol }, scale) {
   const features = await ask(cluster.members[0], 'features');
   return {
     pids: () => pidsOf(cluster),
-    features: features.map(({ name, at }) => ({ name, isFoundation: name === 'fill', run: () => run(name, at) })).values(),
+    features: features
+      .map(({ name, at }) => ({ name, isFoundation: ['fill', 'update-cold'].includes(name), run: () => run(name, at) }))
+      .values(),
   };
 }
 

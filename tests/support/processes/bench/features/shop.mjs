@@ -57,11 +57,11 @@ async function beside200(subscribe, work) {
 }
 
 async function besideSnapshots(work) {
-  let isDone = false;
+  const done = new AbortController();
   const keepTakingSnapshots = async () => {
-    while (!isDone) await member.execute({ type: 'update', i: 0 }, patient).then(() => member.snapshot());
+    while (!done.signal.aborted) await member.execute({ type: 'update', i: 0 }, patient).then(() => member.snapshot());
   };
-  await Promise.all([keepTakingSnapshots(), work().finally(() => (isDone = true))]);
+  await Promise.all([keepTakingSnapshots(), work().finally(() => done.abort())]);
 }
 
 const order = (i) => ({ type: 'order', i });
@@ -74,7 +74,8 @@ const features = {
     update: () => execute('update', 20_000),
     'update-during-snapshots': () => besideSnapshots(() => execute('update', 20_000)),
     'update-one-caller': () => repeat(2000, (i) => member.execute({ type: 'update', i }), 1),
-    'update-with-an-id': () => repeat(10_000, (i) => member.execute({ type: 'update', i }, { id: crypto.randomUUID(), ...patient })),
+    'update-with-an-id': () =>
+      repeat(10_000, (i) => member.execute({ type: 'update', i }, { id: crypto.randomUUID(), ...patient })),
     'delete-and-add': () => execute('deleteAndAdd', 10_000),
     'push-and-shift': () => execute('pushAndShift', 10_000),
     query: () => query(30_000),
@@ -110,7 +111,8 @@ const features = {
 
 async function answer([, path, name]) {
   if (path === 'leads') return member.status().ready;
-  if (path === 'features') return Object.entries(features).flatMap(([at, all]) => Object.keys(all).map((key) => ({ name: key, at })));
+  if (path === 'features')
+    return Object.entries(features).flatMap(([at, all]) => Object.keys(all).map((key) => ({ name: key, at })));
   if (path === 'run') await (features.leader[name] ?? features.follower[name])();
   return true;
 }
