@@ -88,6 +88,7 @@ export function memberOf(
     submit: (...call) => replica.submit(...call),
     takesMore: () => replica.takesMore(),
     query: (request, choice, ...rest) => replica.query(request, checkOptionNames('query', choice, choiceNames), ...rest),
+    clusterTime: (deadlineMs, done) => replica.clusterTime(deadlineMs, done),
     subscribe: (listener, onGap) => replica.subscribe(listener, onGap),
     events: (options) => changes.events(options),
     whileLeader: (task, options) => tasks.run(withExecute(task, execute), options),

@@ -48,6 +48,7 @@ import { SnapshotServe } from './snapshots/snapshot-serve.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
 import { Startup } from './startup.ts';
 import { ClusterClock } from './time/cluster-clock.ts';
+import { TimeReads } from './time/time-reads.ts';
 import { TimeRecorder } from './time/time-recorder.ts';
 import { Turn } from './turn.ts';
 import { VersionNegotiator } from './versions/version-negotiator.ts';
@@ -75,6 +76,7 @@ export interface MemberParts<M> extends Deploys<M> {
   readonly features: Features<M>;
   readonly versions: VersionNegotiator<M>;
   readonly time: TimeRecorder<M>;
+  readonly timeReads: TimeReads<M>;
   readonly comparison: StateComparison<M>;
   readonly divergence: Divergence<M> | undefined;
   readonly eras: Eras<M> | undefined;
@@ -100,6 +102,7 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
     divergence?.verdicts.take({ hashes, discredited: [] }),
   );
   const time = new TimeRecorder<M>(base);
+  const timeReads = new TimeReads<M>(base);
   const catchUp = new CatchUp<M>(base);
   const membershipParts = { roster: member.roster, catchUp, ...base };
   const membership = new Membership<M>(membershipParts);
@@ -111,7 +114,20 @@ export function assemble<M>(options: ResolvedOptions<M>): MemberParts<M> {
   const clientServer = clientTransport && new NativeClientServer<M>(clientTransport, { commands, ...base }, cutLink);
   const [repair, draining, journalWatch] = [new DamageRepair(base), new DrainingLink(base), new JournalWatch(base)];
   const removed = new RemovedMembers<M>({ catchUp, ...base });
-  const services = { removed, tenures, versions, comparison, time, catchUp, membership, clientServer, repair, draining, ...base };
+  const services = {
+    removed,
+    tenures,
+    versions,
+    comparison,
+    time,
+    timeReads,
+    catchUp,
+    membership,
+    clientServer,
+    repair,
+    draining,
+    ...base,
+  };
 
   const driver = new CoreDriver<M>(services);
   const receive = (link: LinkId, frame: Uint8Array): void => turn.receive(link, frame);

@@ -117,6 +117,12 @@ export class MemberRuntime<M> implements Replica {
     );
   }
 
+  clusterTime(...[deadlineMs, done]: Parameters<Replica['clusterTime']>): void {
+    checkMilliseconds(deadlineMs, 'deadlineMs');
+    checkCallback(done, 'done');
+    this.parts.timeReads.read(deadlineMs, done);
+  }
+
   capture(consistency: 'linearizable' | 'local', deadlineMs: number, done: CaptureDone, evenIfJoining = false): void {
     if (consistency !== 'linearizable' && consistency !== 'local')
       throw argumentError(`consistency must be linearizable or local, got ${describeValue(consistency)}.`);

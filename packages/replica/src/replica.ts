@@ -81,6 +81,11 @@ export interface Replica extends ReplicaFacade {
     onStream?: (answer: AnswerStream) => void,
   ): void;
   /**
+   * Reads the cluster time, which a command would now get as `stamp.clusterMs`, without an entry in the log. It is a linearizable read, and
+   * fails as one: when `done` is called, this member has applied every command that was acknowledged before the call.
+   */
+  clusterTime(deadlineMs: number, done: (error: ConsensusError | undefined, clusterMs: number | undefined) => void): void;
+  /**
    * Opens a snapshot of the state for a backup. A `linearizable` one includes every command that was acknowledged before the
    * call. A `local` one includes what this member has applied, and needs no other member.
    * A member that is still joining fails with `E_NOT_READY`, unless `evenIfJoining` (default: false) is set.

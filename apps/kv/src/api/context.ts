@@ -13,14 +13,14 @@ import type { EtcdSettings } from './etcd-settings.ts';
  * The part of a replica that the etcd server uses. Without `changeMembers`, membership changes fail as unimplemented; without
  * `moveLeader` or `transfer`, MoveLeader to another member times out.
  */
-export type KvReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'status'> &
+export type KvReplica = Pick<Replica, 'submit' | 'takesMore' | 'query' | 'clusterTime' | 'status'> &
   Partial<Pick<Replica, 'transfer' | 'moveLeader' | 'changeMembers' | 'hooks'>>;
 
 /** The options that say which member the etcd API serves, and with which limits. */
 export interface EtcdServiceOptions {
   /** The replica that executes commands and queries. */
   readonly replica: KvReplica;
-  readonly host: Pick<Host, 'monotonicMs'>;
+  readonly host: Pick<Host, 'monotonicMs'> & Partial<Pick<Host, 'crc32'>>;
   /**
    * The replica's state machine. Without it the server has no watches, locks, elections, hashes, backups, quota or
    * authentication.

@@ -45,7 +45,7 @@ export function serviceOf(machine: object): EtcdService | undefined {
 /** The options of {@link startEtcdServer}. */
 export interface EtcdServerOptions
   extends Omit<EtcdServiceOptions, 'host'>, Pick<HttpRequestFilterOptions, 'hosts' | 'alwaysCheckHost' | 'origins'> {
-  readonly host: Pick<Host, 'monotonicMs' | 'endOfTurn' | 'at'>;
+  readonly host: EtcdServiceOptions['host'] & Pick<Host, 'endOfTurn' | 'at'>;
   /** The URLs to listen on, such as `http://127.0.0.1:2379`. Port 0 picks a free port. */
   readonly listenUrls: readonly string[];
   /** The certificate and key files for the `https` URLs in `listenUrls`. Default: none. */

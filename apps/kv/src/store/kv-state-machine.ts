@@ -144,7 +144,7 @@ export class StoreMachine implements KvStateMachine {
       case Method.leaseExpire:
         return runSteps(this.endLease(command, out), out);
       case Method.leaseTimeToLive:
-        return out.awaited ? runSteps(this.change(timeToLive(store, command.subarray(1), stamp), out), out) : undefined;
+        return out.awaited ? runSteps(this.change(timeToLive(store, command.subarray(1), stamp.clusterMs), out), out) : undefined;
       default:
         return this.reply(out, tableCommands[command[0] ?? 0]?.(store, command.subarray(1), stamp) ?? Status.unknownMethod);
     }

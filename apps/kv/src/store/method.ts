@@ -31,7 +31,7 @@ export const Method = {
    * exist.
    */
   leaseRenew: 36,
-  /** This is a command rather than a query, because only commands receive the cluster time. */
+  /** It changes nothing, but logs hold it. The server asks `timeToLiveQuery` instead. */
   leaseTimeToLive: 37,
   /** Followed by a `StoredLease`. Revokes that lease, unless it has been renewed since. */
   leaseExpire: 38,
@@ -60,6 +60,8 @@ export const Method = {
   usersQuery: 100,
   roleQuery: 101,
   rolesQuery: 102,
+  /** Followed by the cluster time as a big-endian float64, and then by etcd's LeaseTimeToLiveRequest. */
+  timeToLiveQuery: 103,
 } as const;
 
 /** One of the numbers of {@link Method}. */

@@ -20,6 +20,7 @@ import type { Slowness } from '../slowness/slowness.ts';
 import { decodeVitals } from '../slowness/vitals.ts';
 import type { SnapshotPull } from '../snapshots/snapshot-pull.ts';
 import type { SnapshotServe } from '../snapshots/snapshot-serve.ts';
+import type { TimeReads } from '../time/time-reads.ts';
 import type { TimeRecorder } from '../time/time-recorder.ts';
 import type { VersionNegotiator } from '../versions/version-negotiator.ts';
 import { answerAddedMember } from './answer-added-member.ts';
@@ -39,6 +40,7 @@ interface MessageParts<M> {
   readonly pull: Uses<SnapshotPull<M>, 'chunk' | 'progress' | 'linkUp' | 'linkDown'>;
   readonly comparison: Uses<StateComparison<M>, 'receive'>;
   readonly time: Uses<TimeRecorder<M>, 'tell' | 'request' | 'receive'>;
+  readonly timeReads: Uses<TimeReads<M>, 'receive'>;
   readonly versions: Uses<VersionNegotiator<M>, 'linkUp'>;
   readonly membership: Uses<Membership<M>, 'removed' | 'begin' | 'announceMembers' | 'silences' | 'take'>;
   readonly slowness: Uses<Slowness<M>, 'linkUp' | 'probes'> | undefined;
@@ -120,7 +122,7 @@ export class PeerMessages<M> implements LinkListener {
         comparison.receive(peer, message);
         return true;
       case 'clock':
-        this.parts.time.receive(message);
+        if (!this.parts.timeReads.receive(link, message)) this.parts.time.receive(message);
         return true;
       case 'upgrade-trial':
         this.parts.trials?.receive(peer, message, raw);

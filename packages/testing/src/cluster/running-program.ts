@@ -8,7 +8,7 @@ type Method = (...given: unknown[]) => unknown;
 export const segmentBytes = 65_536;
 
 /** The methods that report through a callback instead of a promise. */
-const callbackMethods: ReadonlySet<unknown> = new Set(['submit', 'query', 'capture', 'changeMembers']);
+const callbackMethods: ReadonlySet<unknown> = new Set(['submit', 'query', 'clusterTime', 'capture', 'changeMembers']);
 
 /** A member, a node or a client. */
 export interface Program {

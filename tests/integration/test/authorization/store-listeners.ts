@@ -112,7 +112,8 @@ export class Store {
     return async (method, message, { lease }, caller) => {
       const client = clients.get(caller) ?? expect.unreachable();
       const asRoot = { name: 'root', authRevision: 1000, request: withMethod(Method.put, message) };
-      const plain = withMethod(Method[method], method === 'asUser' ? UserRequest.encode(asRoot) : message);
+      const body = method === 'timeToLiveQuery' ? Buffer.concat([Buffer.alloc(8), message]) : message;
+      const plain = withMethod(Method[method], method === 'asUser' ? UserRequest.encode(asRoot) : body);
       const bytes = method === 'leaseRenew' ? renewCommand([BigInt(lease)]) : plain;
       const reply = await unlessRefused(method.endsWith('Query') ? client.read(bytes) : client.execute(bytes));
       return reply !== undefined && !refusalStatuses.has(replyStatus(reply));

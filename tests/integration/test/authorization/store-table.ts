@@ -76,6 +76,8 @@ export const storeRows: Readonly<Record<string, StoreRow>> = {
 export const nativeStoreRows: Readonly<Record<string, readonly [readonly CallerName[], string, StoreRow[1]]>> = {
   txnQuery: [owner, 'KV/Txn', ({ key }) => ({ success: [{ requestRange: { key } }] })],
   alarmsQuery: [users, 'Maintenance/Alarm', empty],
+  // The test puts a time in front.
+  timeToLiveQuery: [owner, 'Lease/LeaseTimeToLive', ({ lease }) => ({ ID: lease, keys: true })],
   // An unauthenticated link may call nothing.
   authStatusQuery: [users, 'Auth/AuthStatus', empty],
   // The test wraps this put in an `asUser` request that names root.

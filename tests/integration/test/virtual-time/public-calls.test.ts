@@ -153,6 +153,7 @@ test('every call of a member with a state machine and of its client works in vir
     read: async () => expect(text(await member.read(bytes('all')))).toBe('a\nb\nc\nd'),
     query: async () =>
       expect(text(await calledBack((done) => member.query(bytes('all'), 'linearizable', never, done)))).toBe('a\nb\nc\nd'),
+    clusterTime: async () => expect(await calledBack<number>((done) => member.clusterTime(never, done))).toBeGreaterThan(0),
     async capture() {
       const state = await calledBack<CapturedState>((done) => member.capture?.('linearizable', never, done));
       expect(state?.index).toBe(member.status().applied);

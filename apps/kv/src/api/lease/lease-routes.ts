@@ -5,16 +5,12 @@ import {
   LeaseKeepAliveResponse,
   LeaseRevokeRequest,
   LeaseTimeToLiveRequest,
-  LeaseTimeToLiveResponse,
 } from '@quorate/codec-protobuf/etcd';
 import type { RpcCall } from '../../grpc/rpc-server.ts';
 import { writesLease } from '../../store/auth/authorize.ts';
-import { varintEnd } from '../../store/encoding/protobuf.ts';
-import { replyHeadBytes, replyRevision, replyStatus } from '../../store/encoding/reply.ts';
-import { maxExtensionMs } from '../../store/leases/lease-expiry.ts';
+import { timeToLiveQuery } from '../../store/leases/lease-commands.ts';
 import { Method, withMethod } from '../../store/method.ts';
 import { encoded } from '../../store/operations/operation.ts';
-import { Status } from '../../store/status.ts';
 import { streamUser } from '../auth/stream-user.ts';
 import type { RouteContext } from '../context.ts';
 import { etcdErrors } from '../etcd-errors.ts';
@@ -26,8 +22,6 @@ import type { RenewalBatcher, RenewalCallback } from './renewal-batcher.ts';
 export interface KeepAliveContext extends AuthRouteContext {
   readonly renewals: RenewalBatcher;
 }
-
-const keysTag = 0x2a;
 
 export const leaseRoutes: Readonly<Record<string, Route>> = {
   LeaseGrant: unary(LeaseGrantRequest, grant),
@@ -48,19 +42,11 @@ function grant(service: RouteContext, call: RpcCall, request: LeaseGrantRequest)
   service.submit(call, withMethod(Method.leaseGrant, LeaseGrantRequest.encode({ ID, TTL })));
 }
 
-/** The state machine's reply, which must stay the same in every release, assumes that the last leader has restarted the TTL in full. */
-function timeToLive(service: RouteContext, call: RpcCall, { ID }: LeaseTimeToLiveRequest): void {
-  service.submit(call, withMethod(Method.leaseTimeToLive, call.request.subarray(1)), (error, reply) => {
-    const { leases } = service.store;
-    const excessMs = leases.extendedMs - (leases.get(ID)?.renewedMs ?? Infinity) - maxExtensionMs;
-    if (excessMs <= 0 || reply === undefined || replyStatus(reply) !== Status.ok) return service.finish(call, error, reply);
-    // The keys come last, and may be more than a decoder accepts.
-    let keysStart = replyHeadBytes;
-    while (keysStart < reply.length && reply[keysStart] !== keysTag) keysStart = varintEnd(reply, keysStart + 1);
-    const response = LeaseTimeToLiveResponse.decode(reply.subarray(replyHeadBytes, keysStart));
-    const TTL = Math.max(0, (response?.TTL ?? 0) - Math.ceil(excessMs / 1000));
-    const head = encoded(LeaseTimeToLiveResponse, { ...response, TTL });
-    return service.succeed(call, replyRevision(reply), Buffer.concat([head, reply.subarray(keysStart)]));
+/** Reading the time makes this member catch up, so the local query after it is linearizable. */
+function timeToLive(service: RouteContext, call: RpcCall): void {
+  service.options.replica.clusterTime(service.deadlineOf(call), (error, nowMs) => {
+    if (nowMs === undefined) service.finish(call, error, undefined);
+    else service.query(call, timeToLiveQuery(nowMs, call.request.subarray(1)), 'local');
   });
 }
 

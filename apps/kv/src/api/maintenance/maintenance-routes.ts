@@ -13,6 +13,7 @@ import {
   StatusResponse,
 } from '@quorate/codec-protobuf/etcd';
 import type { AlarmMember } from '@quorate/codec-protobuf/etcd';
+import { crc32 } from '@quorate/interface';
 import type { RpcCall } from '../../grpc/rpc-server.ts';
 import { Code } from '../../grpc/rpc-status.ts';
 import type { SpaceGuard } from '../../space/space-guard.ts';
@@ -104,7 +105,7 @@ function hashKv(service: RouteContext, call: RpcCall, request: HashKVRequest): v
 
 function answerHash(service: RouteContext, call: RpcCall, upTo: number, encode: (hash: number) => Uint8Array): void {
   const { revision } = service.store;
-  const steps = hashKeys(service.store, upTo);
+  const steps = hashKeys(service.store, upTo, service.options.host.crc32 ?? crc32);
   let step = steps.next();
   runInSlices(
     service.options.host,

@@ -10,6 +10,7 @@ import {
 } from '@quorate/codec-protobuf/etcd';
 import type { MessageType, RequestOp } from '@quorate/codec-protobuf/etcd';
 import { decodeTxn } from '../encoding/decode-txn.ts';
+import { timeBytes } from '../leases/lease-commands.ts';
 import { Method } from '../method.ts';
 import type { MvccStore } from '../mvcc/mvcc-store.ts';
 import type { KeyId } from '../mvcc/row-layout.ts';
@@ -59,7 +60,7 @@ export function writesLease(store: MvccStore, permissions: UserPermissions, id: 
 
 // Decides on a request of a user who is not root. Any method that is not listed here is denied.
 function permits(store: MvccStore, permissions: UserPermissions, request: Uint8Array): boolean {
-  const message = request.subarray(1);
+  const message = request.subarray(request[0] === Method.timeToLiveQuery ? 1 + timeBytes : 1);
   const holds = <Message>(type: Pick<MessageType<Message>, 'decode'>, rule: (decoded: Message) => boolean): boolean => {
     const decoded = type.decode(message);
     return decoded !== undefined && rule(decoded);
@@ -85,6 +86,7 @@ function permits(store: MvccStore, permissions: UserPermissions, request: Uint8A
     case Method.leaseRevoke:
       return holds(LeaseRevokeRequest, ({ ID }) => writesLease(store, permissions, ID));
     case Method.leaseTimeToLive:
+    case Method.timeToLiveQuery:
       return holds(LeaseTimeToLiveRequest, ({ ID, keys }) => !keys || [...store.leases.keysOf(ID)].every(reads));
     case Method.leasesQuery:
       return store.leases.everyLeasedKey(reads);

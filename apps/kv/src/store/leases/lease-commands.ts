@@ -17,6 +17,7 @@ import { decoding, encoded } from '../operations/operation.ts';
 import type { Outcome, TableCommand } from '../operations/operation.ts';
 import { Status } from '../status.ts';
 import type { Steps } from '../step-size.ts';
+import { maxExtensionMs } from './lease-expiry.ts';
 
 // The same limit as in etcd.
 const maxTtlSeconds = 9_000_000_000;
@@ -66,15 +67,42 @@ function renew({ leases }: MvccStore, message: Uint8Array, stamp: Stamp): Outcom
   return new Uint8Array(ttls.buffer);
 }
 
-/** Answers `Method.leaseTimeToLive`, which changes nothing. */
-export function* timeToLive(store: MvccStore, message: Uint8Array, stamp: Stamp): Steps<Outcome> {
+/** The size of the cluster time with which a `Method.timeToLiveQuery` begins. */
+export const timeBytes = 8;
+
+/** Creates a query for the time that a lease has left at the cluster time `nowMs`. `request` is etcd's LeaseTimeToLiveRequest. */
+export function timeToLiveQuery(nowMs: number, request: Uint8Array): Uint8Array {
+  const query = new Uint8Array(1 + timeBytes + request.length);
+  query[0] = Method.timeToLiveQuery;
+  new DataView(query.buffer).setFloat64(1, nowMs);
+  query.set(request, 1 + timeBytes);
+  return query;
+}
+
+/** Answers `Method.timeToLiveQuery`. */
+export function queryTimeToLive(store: MvccStore, message: Uint8Array): Steps<Outcome> | Status {
+  const nowMs = message.length < timeBytes ? Number.NaN : new DataView(message.buffer, message.byteOffset).getFloat64(0);
+  return Number.isNaN(nowMs) ? Status.malformed : timeToLive(store, message.subarray(timeBytes), nowMs, maxExtensionMs);
+}
+
+/**
+ * Says how long a lease has left. The reply to `Method.leaseTimeToLive` must stay the same in every release, so it has no limit on the
+ * extension by new leaders.
+ */
+export function* timeToLive(
+  store: MvccStore,
+  message: Uint8Array,
+  nowMs: number,
+  extensionMs: number = Infinity,
+): Steps<Outcome> {
   const { leases, histories } = store;
   const request = LeaseTimeToLiveRequest.decode(message);
   if (request === undefined) return Status.malformed;
   const { ID } = request;
   const lease = leases.get(ID);
   if (lease === undefined) return encoded(LeaseTimeToLiveResponse, { ID, TTL: -1 });
-  const usedMs = stamp.clusterMs - Math.max(lease.renewedMs, leases.extendedMs);
+  const startMs = Math.max(lease.renewedMs, Math.min(leases.extendedMs, lease.renewedMs + extensionMs));
+  const usedMs = Math.max(0, nowMs - startMs);
   const TTL = Math.max(0, Math.floor(lease.ttlSeconds - usedMs / 1000));
   const head = encoded(LeaseTimeToLiveResponse, { ID, TTL, grantedTTL: lease.ttlSeconds });
   const encode = (keys: KeyId[]): Uint8Array =>

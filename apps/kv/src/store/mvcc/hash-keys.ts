@@ -1,4 +1,4 @@
-import { crc32 } from '@quorate/interface';
+import type { Crc32 } from '@quorate/interface';
 import type { Steps } from '../step-size.ts';
 import { KeyCursor } from './key-cursor.ts';
 import type { MvccStore } from './mvcc-store.ts';
@@ -10,7 +10,7 @@ import type { Version } from './version.ts';
  * Computes the CRC-32 of all versions up to a revision. Members with the same compaction revision get the same hash, no matter
  * how much memory each has freed so far.
  */
-export function* hashKeys(store: MvccStore, revision: number): Steps<number> {
+export function* hashKeys(store: MvccStore, revision: number, crc32: Crc32): Steps<number> {
   const { compacted } = store;
   const hold = store.hold(compacted, Infinity);
   const cursor = new KeyCursor(store, { start: new Uint8Array(0), end: undefined });

@@ -1,7 +1,7 @@
 import { AlarmRequest, CompactionRequest, Member, MemberListResponse, StatusResponse } from '@quorate/codec-protobuf/etcd';
 import { authCommands } from '../auth/auth-commands.ts';
 import { authQueries } from '../auth/auth-queries.ts';
-import { leaseCommands, listLeases } from '../leases/lease-commands.ts';
+import { leaseCommands, listLeases, queryTimeToLive } from '../leases/lease-commands.ts';
 import { Method } from '../method.ts';
 import type { MvccStore } from '../mvcc/mvcc-store.ts';
 import { Status } from '../status.ts';
@@ -25,6 +25,7 @@ export const tableQueries: Readonly<Partial<Record<number, TableQuery>>> = {
   [Method.sizeQuery]: ({ bytes }) => encoded(StatusResponse, { dbSize: bytes, dbSizeInUse: bytes }),
   [Method.alarmsQuery]: decoding(AlarmRequest, listAlarms),
   [Method.leasesQuery]: listLeases,
+  [Method.timeToLiveQuery]: queryTimeToLive,
   ...authQueries,
 };
 

@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import { replyStatus } from '../../../src/store/encoding/reply.ts';
+import { Method } from '../../../src/store/method.ts';
+import { Status } from '../../../src/store/status.ts';
 import { bytes, realMember, text } from '../../fixtures/real-member.ts';
 import { virtualClock } from '../../fixtures/virtual-clock.ts';
 
@@ -25,6 +28,31 @@ test('revoking a lease deletes its keys in one revision and in key order', async
   ]);
   expect((await call('Lease/LeaseTimeToLive', { ID: lease })).TTL).toBe(-1);
   await expect(put('a', 'v', { lease })).rejects.toThrow('5 etcdserver: requested lease not found');
+});
+
+test('LeaseTimeToLive counts down without an entry in the log', async () => {
+  const skip = virtualClock();
+  const { grant, call, replica, machine } = await realMember();
+  const ID = await grant(600);
+  const { applied } = replica.status();
+  const left = async () => (await call('Lease/LeaseTimeToLive', { ID })).TTL;
+  const beganMs = Date.now();
+  while ((await left()) > 596) skip(100);
+  expect(Date.now() - beganMs).toBeGreaterThan(2500);
+  expect(replica.status().applied).toBe(applied);
+
+  // New leaders restart the TTL, but for a minute at most.
+  const { leases } = machine.store;
+  leases.get(ID).renewedMs -= 100_000;
+  leases.extendedMs = leases.get(ID).renewedMs + 30_000;
+  expect(await left()).toBeCloseTo(525, -1);
+  leases.extendedMs += 60_000;
+  expect(await left()).toBeCloseTo(555, -1);
+});
+
+test.each([[[1, 2]], [Array.from({ length: 8 }, () => 255)]])('a query for a TTL with the time %j is malformed', async (time) => {
+  const { machine } = await realMember();
+  expect(replyStatus(machine.query(Uint8Array.of(Method.timeToLiveQuery, ...time)))).toBe(Status.malformed);
 });
 
 test('a TTL that changes of leader have shortened comes with all keys, however many', { tags: 'large' }, async () => {
