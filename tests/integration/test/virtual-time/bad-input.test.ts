@@ -207,6 +207,7 @@ const ofMembers = {
   reconfigure: [{ voters: ['a', 'b', 'c'], learners: [], expectedConfigId: undefined }, soon],
   submit: [bytes, whenever, done, false],
   query: [bytes, 'local', whenever, done, done],
+  clusterTime: [whenever, done],
   capture: ['local', whenever, done, false],
   changeMembers: [{ do: 'list' }, whenever, done],
 };

@@ -34,10 +34,11 @@ test('LeaseTimeToLive counts down without an entry in the log', async () => {
   const skip = virtualClock();
   const { grant, call, replica, machine } = await realMember();
   const ID = await grant(600);
-  const { applied } = replica.status();
   const left = async () => (await call('Lease/LeaseTimeToLive', { ID })).TTL;
-  const beganMs = Date.now();
-  while ((await left()) > 596) skip(100);
+  // The new leader's own first entries may follow the grant.
+  while ((await left()) > 598) skip(100);
+  const [beganMs, { applied }] = [Date.now(), replica.status()];
+  while ((await left()) > 595) skip(100);
   expect(Date.now() - beganMs).toBeGreaterThan(2500);
   expect(replica.status().applied).toBe(applied);
 
@@ -45,9 +46,9 @@ test('LeaseTimeToLive counts down without an entry in the log', async () => {
   const { leases } = machine.store;
   leases.get(ID).renewedMs -= 100_000;
   leases.extendedMs = leases.get(ID).renewedMs + 30_000;
-  expect(await left()).toBeCloseTo(525, -1);
+  expect(await left()).toBeCloseTo(524, -1);
   leases.extendedMs += 60_000;
-  expect(await left()).toBeCloseTo(555, -1);
+  expect(await left()).toBeCloseTo(554, -1);
 });
 
 test.each([[[1, 2]], [Array.from({ length: 8 }, () => 255)]])('a query for a TTL with the time %j is malformed', async (time) => {
