@@ -62,4 +62,4 @@ export { keepHangupIgnored } from './service/hangup.ts';
 export { onTerminationSignal } from './service/process-events.ts';
 export { processMemory } from './service/process-memory.ts';
 export { runProgram } from './service/run-service.ts';
-export { noteGarbage } from './service/garbage-collection.ts';
+export { noteSent } from './service/garbage-collection.ts';

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 
 /**
  * The buffers of this many bytes of commands, and those that have survived the last collection, must stay below V8's 8 MiB. A buffer
- * that survives twice is promoted, so this must also be well above `appliedBytes` and the commands in flight.
+ * that survives twice is promoted, so this must also be well above `garbageBytes` and the commands in flight.
  */
 const minorEveryBytes = 2 * 2 ** 20;
 /** V8 lets a larger heap grow further between full collections, and such a heap is mostly the program's own. */
@@ -12,6 +12,7 @@ const smallHeapBytes = 128 * 2 ** 20;
 let collector: ((options?: { readonly type: 'minor' }) => void) | undefined;
 let garbageBytes = 0;
 let isScheduled = false;
+let countsSent = false;
 
 function findCollector(): typeof collector {
   const inNewContext = (): typeof collector => runInNewContext('globalThis.gc') as typeof collector;
@@ -41,6 +42,16 @@ export function noteGarbage(bytes: number): void {
   isScheduled = true;
   // A pause within the turn would use up the time slice of apply, and split the next batch.
   setImmediate(collectYoung);
+}
+
+/** Makes `noteSent` count. Only a service calls it: a listener in another program must leave that program's collections alone. */
+export function countSentBytes(): void {
+  countsSent = true;
+}
+
+/** Reports the buffers of a large response, which are garbage once the socket has taken them. */
+export function noteSent(bytes: number): void {
+  if (countsSent) noteGarbage(bytes);
 }
 
 function collectYoung(): void {

@@ -15,7 +15,7 @@ import type { ProtocolParts, TransportOptions } from '../bootstrap/load-parts.ts
 import { forgottenParts, markOwnStorage, protocolOf } from '../parts/own-parts.ts';
 import type { OwnParts } from '../parts/own-parts.ts';
 import { preferenceRefusal, votersRefusal } from './checked-parts.ts';
-import { noteGarbage } from './garbage-collection.ts';
+import { countSentBytes, noteGarbage } from './garbage-collection.ts';
 import { tuneHeapHeadroom } from './heap-headroom.ts';
 import { healthOf } from '../observability/health.ts';
 import { logEvent } from '../observability/log-event.ts';
@@ -296,6 +296,7 @@ class MemberProcess {
       onCreated: (replica) => {
         this.#replica = replica;
         const memory = processMemorySource();
+        if (memory !== undefined) countSentBytes();
         limitMemory(replica, memory && { ...memory, noteApplied: noteGarbage }, this.#host, {
           limitsOwnMemory: state.limitsOwnMemory === true,
         });

@@ -1,5 +1,5 @@
 import { SnapshotRequest, SnapshotResponse } from '@quorate/codec-protobuf/etcd';
-import { noteGarbage } from '@quorate/server/internal';
+import { noteSent } from '@quorate/server/internal';
 import { openBackup } from '@quorate/server/service';
 import { storeFormat } from '../../backup/backup-format.ts';
 import { basicLoginOf } from '../../grpc/call-head.ts';
@@ -45,7 +45,7 @@ export const snapshotRoute: StreamRoute<AuthRouteContext> = singleRequest(Snapsh
         remainingBytes = Math.max(remainingBytes - blob.length, 1);
         service.send(stream, revision, [encoded(SnapshotResponse, { blob, remainingBytes, version })]);
       }
-      noteGarbage(chunk.length);
+      noteSent(chunk.length);
       blob = chunk;
       await untilRead(call);
     }

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { noteGarbage } from '@quorate/server/internal';
+import { noteSent } from '@quorate/server/internal';
 import { peerOf } from '../../access/peer.ts';
 import type { ClientSocket } from '../server-options.ts';
 import type { ZooKeeperServer } from '../server.ts';
@@ -44,7 +44,7 @@ class NodeClientSocket implements ClientSocket {
     const [first] = chunks;
     // A small frame is copied even if it is alone, or a slow client could pin a whole slab with each.
     this.socket.write(first?.length === bytes && bytes >= largeFrameBytes ? first : Buffer.concat(chunks, bytes));
-    if (bytes >= largeFrameBytes) noteGarbage(bytes);
+    if (bytes >= largeFrameBytes) noteSent(bytes);
   }
 
   pause(): void {
