@@ -16,7 +16,11 @@ test('a longer timeout trades needless elections and traffic for a slower recove
   const probes = 3 * 2 * 2 * 60;
   expect(long?.idle?.messages).toBeGreaterThan(0.8 * 360 + probes);
   // Six entries record the time. Each is replicated and committed, and makes the members report their progress to each other.
-  expect(long?.idle?.messages).toBeLessThan(1.02 * 360 + 6 * 18 + 1.3 * probes);
+  const steady = 1.02 * 360 + 6 * 18 + probes;
+  // How many probes the pauses add depends on the seed, so only a run without them can have a tight bound.
+  expect(long?.idle?.messages).toBeLessThan(steady + 0.5 * probes);
+  const calm = await runStudy<TimeoutFindings>(`${brief} --protocols raft --election-timeouts 2000 --heartbeats 3 --pause-ms 0`);
+  expect(calm.result?.points[0]?.idle?.messages).toBeLessThan(1.02 * steady);
   expect(Math.max(...(short?.recoveriesMs as number[]))).toBeLessThan(Math.min(...(long?.recoveriesMs as number[])));
   expect(stdout).toMatch(/Raft had no needless election in 1 minute with a timeout of 2000\sms/u);
 });
