@@ -48,7 +48,7 @@ const minInFlightCommands = 1024;
 /** The commands that the leader tasks of a service may have in flight, such as expiries. The other half is left to clients. */
 export const maxPendingLeaderCommands: number = minInFlightCommands / 2;
 const ordinaryCommandBytes = 2048;
-/** Nor is a command shed beside a few larger ones. One slow moment would otherwise refuse the second of two callers with values of 100 kB. */
+/** Nor is a command shed beside a few larger ones. One slow moment would otherwise refuse the third of three callers with values of 100 kB. */
 const fewCommands = { count: 16, bytes: 1_048_576 } as const;
 
 /** The error code for each reason with which a core rejects a proposal. */

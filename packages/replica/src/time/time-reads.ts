@@ -15,7 +15,7 @@ interface TimeReadParts<M> {
   readonly reads: Uses<Reads<M>, 'query'>;
 }
 
-/** No real reading is from before the first entry, so this one asks the leader for its own. Older releases ignore it. */
+/** No real reading is from before the first entry, so this one asks the leader for its own. */
 const question = { kind: 'clock', ordinal: 0, clusterMs: 0 } as const;
 
 /**

@@ -7,8 +7,6 @@ import { writeRecord, type RecordFields } from './record.ts';
 
 /** Records below this size are copied directly, because staging would not pay off. */
 export const alignedFromBytes = 256;
-/** Up to this size, such as that of a key without its value, a loop is faster than creating a view. */
-const loopedBytes = 96;
 const stageBytes = 64 * 1024;
 const stageBuffer = new ArrayBuffer(stageBytes);
 const stage = new Uint8Array(stageBuffer);
@@ -28,11 +26,6 @@ export function copyAligned(
   { chunk, start }: { readonly chunk: RecordChunk; readonly start: number },
   bytes: number,
 ): void {
-  if (bytes <= loopedBytes) {
-    const source = chunk.bytes;
-    for (let i = 0; i < bytes; i++) target[offset + i] = source[start + i] as number;
-    return;
-  }
   if (!chunk.isShared || bytes < alignedFromBytes) return copyBytes(target, offset, chunk.view(start, start + bytes));
   for (let done = 0; done < bytes; done += stageBytes) {
     const count = Math.min(stageBytes, bytes - done);
