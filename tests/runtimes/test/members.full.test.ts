@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { ofLoad } from '../../../tooling/vitest/load-warnings.ts';
 import { commandOf, membersOf, outputOf, runtimes, scratchFolder, startMember } from './fixtures/runtimes.ts';
 import type { MemberProcess, Runtime } from './fixtures/runtimes.ts';
 
@@ -41,7 +42,9 @@ async function survivesKills(on: readonly Runtime[]): Promise<void> {
   const again = on.map((_, i) => start(i, 1));
   expect(await askAll(again, 'total')).toEqual(totals);
   expect(await Promise.all(again.map((member) => member.close()))).toEqual(on.map(() => 0));
-  expect([...running, ...again].map((member) => member.log()).join('')).toBe('');
+  // A runtime follows the first warning of a process with a hint at --trace-warnings.
+  const logged = [...running, ...again].flatMap((member) => member.log().split('\n'));
+  expect(logged.filter((line) => line !== '' && !ofLoad.test(line) && !line.includes('--trace-warnings'))).toEqual([]);
 }
 
 // The first run also downloads the runtimes.
