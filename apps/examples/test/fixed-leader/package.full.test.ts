@@ -6,6 +6,8 @@ import { expect, test } from 'vitest';
 
 const example = fileURLToPath(new URL('../../fixed-leader', import.meta.url));
 const root = join(example, '../../..');
+// Each offered rate costs seconds of CPU time. On a narrow link, three rates find the limit.
+const briefly = '--simulated --failover-trials 1 --bandwidth 1 --load-steps 1 --hang-timeout 100'.split(' ');
 
 function run(cwd: string, program: string, ...words: string[]): string {
   const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, program), ...words], { cwd, encoding: 'utf8' });
@@ -36,7 +38,7 @@ test('the command of the guide fuzzes the plug-in', () => {
 
 test('the command of the guide measures the plug-in beside Raft, and leaves out only its failover', () => {
   const words = guideWords('quorate-bench').filter((word) => word !== '--quick');
-  const report = run(root, 'apps/bench/bin/quorate-bench.mjs', ...words, '--simulated', '--failover-trials', '1');
+  const report = run(root, 'apps/bench/bin/quorate-bench.mjs', ...words, ...briefly);
   expect(report).toMatch(/raft +put +2\sms[^]*fixed leader +put +2\sms/u);
   expect(report).toMatch(/Left out: the failover of fixed leader\. The protocol fixed-leader does\s+not\s+replace/u);
 });

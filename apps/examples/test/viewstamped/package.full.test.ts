@@ -6,6 +6,8 @@ import { expect, test } from 'vitest';
 
 const example = fileURLToPath(new URL('../../viewstamped', import.meta.url));
 const root = join(example, '../../..');
+// Each offered rate costs seconds of CPU time. On a narrow link, three rates find the limit.
+const briefly = '--simulated --failover-trials 1 --bandwidth 1 --load-steps 1 --hang-timeout 100'.split(' ');
 
 function run(cwd: string, program: string, ...words: string[]): string {
   const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, program), ...words], { cwd, encoding: 'utf8' });
@@ -26,6 +28,6 @@ test('the protocol imports only the kit, and has at most 300 lines of code', () 
 test('the command of the guide measures the protocol beside the other three', () => {
   const guide = readFileSync(join(root, 'docs/guides/protocol.md'), 'utf8');
   const words = /(?<=^npx quorate-bench ).*(?= --quick)/mu.exec(guide)?.[0].split(' ') ?? [];
-  const report = run(root, 'apps/bench/bin/quorate-bench.mjs', ...words, '--simulated', '--failover-trials', '1');
+  const report = run(root, 'apps/bench/bin/quorate-bench.mjs', ...words, ...briefly);
   expect(report).toMatch(/zab +put +2\sms[^]*viewstamped +put +2\sms/u);
 });
