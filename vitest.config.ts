@@ -4,6 +4,7 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 import { clustersAtATime, packageOf, root, workspaceFolders } from './tooling/setup/repository.mjs';
+import { LongestFirst } from './tooling/vitest/longest-first.ts';
 import { testSettings } from './tooling/vitest/test-settings.ts';
 import { removeUserSettings } from './tooling/vitest/user-settings.ts';
 
@@ -87,6 +88,7 @@ export default defineConfig(({ mode }) => {
         exclude: ['**/src/generated/**', '**/{test,dist}/**', 'tests/support/*.ts', 'tooling/{setup,vitest}/**'],
       },
       maxWorkers: Math.max(2, availableParallelism() - 1),
+      sequence: { sequencer: LongestFirst },
       teardownTimeout: 20_000,
       silent: 'passed-only',
       projects: mode === 'engine' ? [tableOnRocksdb] : [ofLibrary, ...others],
