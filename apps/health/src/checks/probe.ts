@@ -1,8 +1,11 @@
-import { request as httpRequest, STATUS_CODES, type ClientRequest } from 'node:http';
+import type { ClientRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { connect } from 'node:net';
 import type { CheckResult, Probe } from '../machine/catalog/records.ts';
 import { lookup } from './lookup.ts';
+
+// An import of node:http would also load Node's WebSocket client, which delays every start.
+const { request: httpRequest, STATUS_CODES } = process.getBuiltinModule('node:http');
 
 type HttpProbe = Probe & { readonly kind: 'http' };
 type Done = (result: CheckResult | undefined) => void;

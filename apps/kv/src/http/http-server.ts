@@ -1,4 +1,4 @@
-import { createServer, type Server } from 'node:http';
+import type { Server } from 'node:http';
 import type { RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -9,6 +9,9 @@ import type { PageLogin } from '../api/auth/page-login.ts';
 import type { Gateway } from './gateway/gateway.ts';
 import type { CheckName, HealthChecks } from './health-checks.ts';
 import { probeChecks, runProbe } from './probes.ts';
+
+// An import of node:http would also load Node's WebSocket client, which delays every start.
+const { createServer } = process.getBuiltinModule('node:http');
 
 /** The statuses that Node would send itself. */
 const refusals: Readonly<Record<string, string>> = {

@@ -1,4 +1,3 @@
-import { request as requestHttp } from 'node:http';
 import type { Agent, IncomingMessage, RequestOptions } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import { text as readText } from 'node:stream/consumers';
@@ -8,6 +7,9 @@ import { at } from '@quorate/interface';
 import { hedged, isFinalResponse, readyAgent } from '@quorate/server/internal';
 import { CommandError } from '@quorate/server/service';
 import aws4 from 'aws4';
+
+// An import of node:http would also load Node's WebSocket client, which delays every start.
+const { request: requestHttp } = process.getBuiltinModule('node:http');
 
 export interface ClientOptions {
   readonly endpoints: readonly URL[];

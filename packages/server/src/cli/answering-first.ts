@@ -10,8 +10,9 @@ const giveUpMs = 5000;
  */
 export async function answeringFirst(urls: readonly URL[], secureContext: SecureContext): Promise<readonly URL[]> {
   if (urls.length < 2) return urls;
-  // Imported lazily, so that a running member does not load the HTTP clients.
-  const [{ request: requestHttp }, { request: requestHttps }] = await Promise.all([import('node:http'), import('node:https')]);
+  // Loaded lazily, so that a running member does not load the HTTP clients.
+  const { request: requestHttp } = process.getBuiltinModule('node:http');
+  const { request: requestHttps } = process.getBuiltinModule('node:https');
   const probe = (signal: AbortSignal, position: number): Promise<URL> =>
     new Promise((resolve, reject) => {
       const url = at(urls, position);

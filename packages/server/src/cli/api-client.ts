@@ -1,4 +1,3 @@
-import { request as requestHttp } from 'node:http';
 import type { IncomingMessage, RequestOptions } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import type { HttpBackupOptions } from '../backup/http-download.ts';
@@ -8,6 +7,9 @@ import { answeringFirst } from './answering-first.ts';
 import { readEndpoint } from './connection-flags.ts';
 import type { FlagValues } from './flag-values.ts';
 import { hedged, isFinalResponse, readyAgent } from './lone-address.ts';
+
+// An import of node:http would also load Node's WebSocket client, which delays every start.
+const { request: requestHttp } = process.getBuiltinModule('node:http');
 
 /** The idle timeout of a request. It is longer than the time for which a member waits for a quorum before it answers. */
 const idleTimeoutMs = 60_000;

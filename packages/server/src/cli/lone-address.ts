@@ -55,8 +55,8 @@ export function isFinalResponse({ statusCode = 0 }: Pick<IncomingMessage, 'statu
  * member answers, so that the request itself reports why.
  */
 export async function readyAgent(url: URL, secureContext: SecureContext): Promise<Agent | undefined> {
-  // Imported lazily, so that a running member does not load the HTTP clients.
-  const client = await (url.protocol === 'https:' ? import('node:https') : import('node:http'));
+  // Loaded lazily, so that a running member does not load the HTTP clients.
+  const client = url.protocol === 'https:' ? process.getBuiltinModule('node:https') : process.getBuiltinModule('node:http');
   const probe = (signal: AbortSignal): Promise<{ readonly agent: Agent; readonly response: IncomingMessage }> =>
     new Promise((resolve, reject) => {
       const agent = new client.Agent({ keepAlive: true, maxSockets: 1 });

@@ -1,4 +1,4 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { checkOptionNames } from '@quorate/interface';
 import type { Host } from '@quorate/interface';
@@ -13,6 +13,9 @@ import { openListenerPorts } from './listener-ports.ts';
 import { Pipelining } from './pipelining.ts';
 import { refuseRequest } from './refuse-request.ts';
 import { processMemory } from '../service/process-memory.ts';
+
+// An import of node:http would also load Node's WebSocket client, which delays every start.
+const { createServer } = process.getBuiltinModule('node:http');
 
 /** The limits of an HTTP listener. Each applies to one of its addresses. */
 export interface HttpLimits {

@@ -1,4 +1,3 @@
-import { createServer } from 'node:http';
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { closeServers } from '../http/http-listener.ts';
@@ -6,6 +5,9 @@ import { openListenerPorts } from '../http/listener-ports.ts';
 import { httpRequestFilter } from '../http/http-request-filter.ts';
 import type { HttpTarget } from '../http/http-request-filter.ts';
 import type { ServiceListener, ServiceContext } from '../service/service-definition.ts';
+
+// An import of node:http would also load Node's WebSocket client, which delays every start.
+const { createServer } = process.getBuiltinModule('node:http');
 
 // An allowlist, because this listener may be open to everyone: a route that a service adds later must not appear here.
 const monitoringPath = /^\/(?:metrics|version|health|(?:livez|readyz)(?:\/[a-z_]+)?)\/?$/u;

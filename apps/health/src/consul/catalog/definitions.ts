@@ -1,9 +1,11 @@
 // Reads the bodies of registrations. No error quotes a check's URL, headers or body, because they may hold secrets.
-import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { hostAndPort, serfHealth } from '../../machine/catalog/records.ts';
 import type { CheckDefinition, CheckStatus, Probe, ServiceDefinition } from '../../machine/catalog/records.ts';
 import { HttpError } from '../http-error.ts';
 import { isZero, type Fields } from '../request/fields.ts';
+
+// An import of node:http would also load Node's WebSocket client, which delays every start.
+const { validateHeaderName, validateHeaderValue } = process.getBuiltinModule('node:http');
 
 /** Names, ids and tags are repeated in each check of a service, so their size is limited. */
 const limits = { name: 512, tags: 32 * 1024, checks: 128, headers: 128, taggedAddresses: 64 };

@@ -1,11 +1,13 @@
 // What the programs around an embedded member and a node share. They take the launcher's flags, and offer the library's calls over HTTP.
-import { createServer } from 'node:http';
 import process from 'node:process';
 import { text } from 'node:stream/consumers';
 import { multiPaxos } from '@quorate/multi-paxos';
 import { raft } from '@quorate/raft';
 import { verifyBackup } from '@quorate/server';
 import { zab } from '@quorate/zab';
+
+// An import of node:http would also load Node's WebSocket client, which delays every start.
+const { createServer } = process.getBuiltinModule('node:http');
 
 const words = process.argv.slice(2).flatMap((word) => /^(--[^=]+)=(.*)$/u.exec(word)?.slice(1) ?? word);
 export const flag = (name) => (words.includes(`--${name}`) ? words[words.indexOf(`--${name}`) + 1] : undefined);
