@@ -14,7 +14,9 @@ export async function takeTurns(sides, { only, start }) {
     const first = turn % steps.length;
     for (const { side, feature } of [...steps.slice(first), ...steps.slice(0, first)]) {
       if (!feature.isFoundation && !only.test(feature.name)) continue;
-      const cost = await measure(side, feature);
+      const cost = await measure(side, feature).catch((cause) => {
+        throw new Error(`${side.name} has failed at ${feature.name}, in start ${start + 1}`, { cause });
+      });
       samples.push({ feature: feature.name, side: side.name, place: sides.indexOf(side), ...cost });
     }
   }
