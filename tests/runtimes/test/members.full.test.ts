@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { ofLoad } from '../../../tooling/vitest/load-warnings.ts';
 import { commandOf, membersOf, outputOf, runtimes, scratchFolder, startMember } from './fixtures/runtimes.ts';
 import type { MemberProcess, Runtime } from './fixtures/runtimes.ts';
 
@@ -42,9 +41,10 @@ async function survivesKills(on: readonly Runtime[]): Promise<void> {
   const again = on.map((_, i) => start(i, 1));
   expect(await askAll(again, 'total')).toEqual(totals);
   expect(await Promise.all(again.map((member) => member.close()))).toEqual(on.map(() => 0));
-  // A runtime follows the first warning of a process with a hint at --trace-warnings.
+  // On a busy machine, even the shortest call can be reported as slow. The runtime then adds a hint at --trace-warnings.
+  const ofSlowCall = /have overrun the time slice|--trace-warnings/u;
   const logged = [...running, ...again].flatMap((member) => member.log().split('\n'));
-  expect(logged.filter((line) => line !== '' && !ofLoad.test(line) && !line.includes('--trace-warnings'))).toEqual([]);
+  expect(logged.filter((line) => line !== '' && !ofSlowCall.test(line))).toEqual([]);
 }
 
 // The first run also downloads the runtimes.

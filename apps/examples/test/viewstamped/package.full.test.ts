@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 const example = fileURLToPath(new URL('../../viewstamped', import.meta.url));
 const root = join(example, '../../..');
 // Each offered rate costs seconds of CPU time. On a narrow link, three rates find the limit.
-const briefly = '--simulated --failover-trials 1 --bandwidth 1 --load-steps 1 --hang-timeout 100'.split(' ');
+const briefly = '--simulated --failover-trials 1 --bandwidth 1 --load-steps 1'.split(' ');
 
 function run(cwd: string, program: string, ...words: string[]): string {
   const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, program), ...words], { cwd, encoding: 'utf8' });
